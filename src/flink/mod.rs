@@ -26,6 +26,7 @@ pub mod settings;
 pub mod start_from;
 pub mod starts;
 pub mod stored_jobs;
+pub mod system_properties;
 pub mod target;
 pub mod upgrade;
 pub mod version;
