@@ -86,6 +86,9 @@ pub enum Error {
         details: Vec<String>,
         help: Advice,
     },
+    /// A service runs, but fctl cannot log in to it.
+    #[error("{message}")]
+    Login { message: String, help: Advice },
     /// fctl refused to make a change.
     #[error("REFUSED, nothing was changed: {message}")]
     Refused { message: String, help: Advice },
@@ -121,6 +124,11 @@ impl Error {
         }
     }
 
+    /// True if one service of the cluster could not be read. The others may still be readable.
+    pub const fn is_about_service(&self) -> bool {
+        matches!(self, Self::Unreachable { .. } | Self::Login { .. })
+    }
+
     /// The exit code of fctl after this error.
     pub const fn exit(&self) -> Exit {
         match self {
@@ -129,6 +137,7 @@ impl Error {
             Self::Path { .. }
             | Self::NotJudged { .. }
             | Self::Unreachable { .. }
+            | Self::Login { .. }
             | Self::Output(_) => Exit::Unanswered,
         }
     }
@@ -140,6 +149,7 @@ impl Error {
             | Self::Path { help, .. }
             | Self::NotJudged { help, .. }
             | Self::Unreachable { help, .. }
+            | Self::Login { help, .. }
             | Self::Refused { help, .. } => Some(help),
             Self::Output(_) => None,
         }
@@ -152,6 +162,7 @@ impl Error {
             | Self::Path { help, .. }
             | Self::NotJudged { help, .. }
             | Self::Unreachable { help, .. }
+            | Self::Login { help, .. }
             | Self::Refused { help, .. } => Some(help),
             Self::Output(_) => None,
         }

@@ -111,6 +111,22 @@ pub struct LiveArgs {
     /// Read a recorded cluster (a file of `fctl snapshot`) instead of a running one
     #[arg(long, value_name = "FILE", conflicts_with_all = ["quorum", "conf", "cluster_id", "app", "rm", "hadoop_conf"])]
     pub from: Option<String>,
+    #[command(flatten)]
+    pub login: LoginArgs,
+}
+
+/// A Kerberos login instead of the one in Flink's configuration.
+#[derive(Debug, Clone, Default, Args)]
+pub struct LoginArgs {
+    /// Log in to Kerberos with this keytab, instead of Flink's
+    #[arg(long, value_name = "FILE", conflicts_with = "from")]
+    pub keytab: Option<String>,
+    /// Principal in the keytab [default: Flink's, or the only one in the keytab]
+    #[arg(long, value_name = "NAME", conflicts_with = "from")]
+    pub principal: Option<String>,
+    /// Use your own Kerberos ticket (from kinit), instead of Flink's keytab
+    #[arg(long, conflicts_with_all = ["keytab", "principal", "from"])]
+    pub ticket_cache: bool,
 }
 
 impl LiveArgs {
@@ -128,6 +144,7 @@ impl LiveArgs {
             rm: Vec::new(),
             hadoop_conf: None,
             from: None,
+            login: LoginArgs::default(),
         }
     }
 }

@@ -140,7 +140,7 @@ fn via() -> impl TypedValueParser<Value = &'static SwitchoverMethod> {
     let help = [
         "Kill the leader's container over YARN's REST API, then close its ZooKeeper session; TaskManagers keep running",
         "Ask YARN's ResourceManager to fail the attempt; the leader shuts down, and may stop TaskManagers",
-        "Same as rpc, but with the `yarn` command, which supports Kerberos",
+        "Same as rpc, but with the `yarn` command, for a YARN with Kerberos and without SPNEGO",
     ];
     let methods = YARN_METHODS.iter().zip(help);
     let names = methods.map(|(way, help)| PossibleValue::new(way.method.via).help(help));

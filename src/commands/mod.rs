@@ -22,6 +22,7 @@ mod verdict;
 
 use crate::cli::{Cli, ColorChoice, Command};
 use crate::error::{Error, Exit};
+use crate::io::login::{self, LoginNote};
 use crate::report::nagios::{self, Status};
 use crate::report::{Format, Style, mask_and_escape};
 use crate::visible::Gate;
@@ -61,6 +62,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, host: &mut Host<'_>) -> Exi
     };
 
     let is_file = is_file(&cli.command);
+    let is_verbose = args.iter().any(|arg| arg == "-v" || arg == "--verbose");
     let request = cli.command.cluster_request();
     let access = match &request {
         Some(request) => ClusterAccess::load(request, &mut host),
@@ -91,10 +93,21 @@ pub fn run(args: impl IntoIterator<Item = OsString>, host: &mut Host<'_>) -> Exi
         }
     }
 
+    write_login_notes(is_verbose, &mut stderr);
     if is_file {
         stdout.open();
     }
     write(&outcome, style, &mut stdout, &mut stderr)
+}
+
+fn write_login_notes(is_verbose: bool, stderr: &mut dyn std::io::Write) {
+    for note in login::take_notes() {
+        let text = match note {
+            LoginNote::Detail(_) if !is_verbose => continue,
+            LoginNote::Detail(text) | LoginNote::Difference(text) => text,
+        };
+        let _ = writeln!(stderr, "note: {}", mask_and_escape(&text));
+    }
 }
 
 /// True if standard output is for a program: a file, or workflow commands of GitHub, which the renderer escapes.

@@ -9,6 +9,7 @@ mod entries;
 pub mod hadoop_xml;
 pub mod helm;
 pub mod ignore_comments;
+pub mod jaas;
 pub mod java;
 pub mod java_properties;
 pub mod legacy;

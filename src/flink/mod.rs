@@ -8,6 +8,7 @@ pub mod convert;
 pub mod ha;
 pub mod image_release;
 pub mod java;
+pub mod login;
 pub mod memory;
 pub mod message_size;
 pub mod options;

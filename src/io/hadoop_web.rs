@@ -1,8 +1,9 @@
 //! Sends requests to the web pages of Hadoop's servers.
 
-use super::http::{self, Unanswered};
+use super::http::{self, Client, Unanswered};
+use super::login;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use reqwest::{Client, StatusCode};
+use reqwest::StatusCode;
 use serde_json::Value;
 
 /// The status and the body of an answer.
@@ -24,12 +25,25 @@ pub(super) async fn get(client: &Client, url: &str) -> Result<(StatusCode, Vec<u
 /// # Errors
 /// As for [`http::json`].
 pub(super) async fn json(client: &Client, url: &str) -> Result<Value, String> {
-    match http::json(client, url).await {
-        Err(reason) if reason.starts_with("HTTP 403") => {
-            http::json(client, &with_user_name(url)).await
-        }
-        answer => answer,
+    let answer = get(client, url).await;
+    let (status, body) = answer.map_err(|unanswered| unanswered.cause)?;
+
+    // YARN reports a missing right as an error of its own, with HTTP 503.
+    let denial = b"does not have privilege to see";
+    if !status.is_success() && memchr::memmem::find(&body, denial).is_some() {
+        let logins = login::current();
+        let principal = logins
+            .spnego_servers
+            .contains(url)
+            .then(|| logins.kerberos.principal());
+        let user = principal
+            .and_then(Result::ok)
+            .unwrap_or("a user without a login");
+        return Err(format!(
+            "YARN does not show this application to {user} (VIEW_APP)"
+        ));
     }
+    http::parse_json(status, &body)
 }
 
 fn with_user_name(url: &str) -> String {

@@ -2,7 +2,9 @@
 //! length of each answer.
 
 use super::limits::MAX_ANSWER_BYTES;
-use reqwest::{Client, Response, StatusCode};
+use super::login::{self, LoginFailure, Tls};
+use reqwest::header::{AUTHORIZATION, COOKIE, HeaderName, LOCATION, WWW_AUTHENTICATE};
+use reqwest::{RequestBuilder, Response, StatusCode};
 use serde_json::Value;
 use std::error::Error;
 use std::time::Duration;
@@ -11,34 +13,164 @@ use std::time::Duration;
 /// length in memory.
 const MAX_JSON_VALUES: usize = 1_000_000;
 
-/// A client for the server of `url`. The deadline is for connecting, and for each request as a
-/// whole.
+/// A client that logs in as its server requires.
+#[derive(Debug, Clone)]
+pub struct Client {
+    inner: reqwest::Client,
+    tls: Option<&'static Tls>,
+    /// True if the server may ask for SPNEGO. Flink's own server never does.
+    is_hadoop: bool,
+    /// The URL of a JobManager, and that of YARN's proxy, which gets the requests instead.
+    proxy: Option<(String, &'static str)>,
+}
+
+/// A client for the REST API of the JobManager at `url`. The deadline is for connecting, and for
+/// each request as a whole.
 ///
 /// # Errors
 /// Fails if TLS cannot be set up.
-pub(crate) fn client(url: &str, deadline: Duration) -> Result<reqwest::Client, reqwest::Error> {
-    let builder = builder().connect_timeout(deadline).timeout(deadline);
-    // Plain HTTP needs no certificates, and reading those of the system takes tens of milliseconds.
-    #[cfg(feature = "s3")]
-    let builder = if url.starts_with("https:") {
-        builder
-    } else {
-        builder.tls_certs_only([])
+pub(crate) fn client(url: &str, deadline: Duration) -> Result<Client, String> {
+    let logins = login::current();
+    let Some(proxy) = logins.rest_proxy.get() else {
+        return Client::new(url, deadline, || logins.flink_tls());
     };
-    #[cfg(not(feature = "s3"))]
-    let _ = url;
-    builder.build()
+    Ok(Client {
+        proxy: Some((url.trim_end_matches('/').to_owned(), proxy)),
+        ..hadoop_client(proxy, deadline)?
+    })
+}
+
+/// As [`client`], for a ResourceManager or a NameNode.
+pub(crate) fn hadoop_client(url: &str, deadline: Duration) -> Result<Client, String> {
+    Ok(Client {
+        is_hadoop: true,
+        ..Client::new(url, deadline, || login::current().hadoop_tls())?
+    })
+}
+
+/// As [`client`], for a server without TLS and without a login.
+pub(crate) fn plain_client(url: &str, deadline: Duration) -> Result<Client, String> {
+    Client::new(url, deadline, || login::current().hadoop_tls())
 }
 
 /// The settings that all clients have in common.
 pub(crate) fn builder() -> reqwest::ClientBuilder {
     // TLS needs a cryptography provider. `ring` is in the binary anyway, and the other provider
     // takes half a minute to compile. An error only means that a provider was installed before.
-    #[cfg(feature = "s3")]
     let _ = rustls::crypto::ring::default_provider().install_default();
     reqwest::Client::builder()
         .no_proxy()
         .redirect(reqwest::redirect::Policy::none())
+}
+
+impl Client {
+    fn new(
+        url: &str,
+        deadline: Duration,
+        tls: impl FnOnce() -> Result<&'static Tls, LoginFailure>,
+    ) -> Result<Self, String> {
+        let tls = url.starts_with("https:").then(tls).transpose();
+        let tls = tls.map_err(|failure| failure.to_string())?;
+
+        let builder = builder().connect_timeout(deadline).timeout(deadline);
+        let builder = match tls {
+            Some(tls) => {
+                builder.tls_backend_preconfigured(rustls::ClientConfig::clone(&tls.config))
+            }
+            // Reading the certificates of the system takes tens of milliseconds.
+            None => builder.tls_certs_only([]),
+        };
+        Ok(Self {
+            inner: builder.build().map_err(|error| error.to_string())?,
+            tls,
+            is_hadoop: false,
+            proxy: None,
+        })
+    }
+
+    /// The status and the body of the answer to a request. If the status is an error and its body
+    /// cannot be read, the body is empty.
+    ///
+    /// `request` makes the request for a URL. It is made again if the server asks for a login.
+    pub(crate) async fn exchange(
+        &self,
+        url: &str,
+        request: impl Fn(&reqwest::Client, &str) -> RequestBuilder,
+    ) -> Result<(StatusCode, Vec<u8>), Unanswered> {
+        let proxied = self.proxy.as_ref().and_then(|(job_manager, proxy)| {
+            Some(format!("{proxy}{}", url.strip_prefix(job_manager)?))
+        });
+        let url = proxied.as_deref().unwrap_or(url);
+
+        let mut answer = self.send(url, request(&self.inner, url)).await?;
+        if self.is_hadoop && asks_for_spnego(&answer) {
+            login::current().spnego_servers.add(url);
+            answer = self.send(url, request(&self.inner, url)).await?;
+        }
+        self.check_let_in(url, &answer)?;
+
+        let status = answer.status();
+        match read_body(answer).await {
+            Err(unanswered) if status.is_success() => Err(unanswered),
+            body => Ok((status, body.unwrap_or_default())),
+        }
+    }
+
+    async fn send(&self, url: &str, mut request: RequestBuilder) -> Result<Response, Unanswered> {
+        let logins = login::current();
+        if self.is_hadoop && logins.spnego_servers.contains(url) {
+            let token = logins.negotiate(url).map_err(|failure| {
+                Unanswered::of_login(&failure.during("it requires a Kerberos login (SPNEGO)"))
+            })?;
+            request = request.header(AUTHORIZATION, token);
+        }
+        // Without this cookie, YARN's proxy can show a warning to all users but the owner.
+        let after_proxy = url.split_once("/proxy/").filter(|_| self.is_hadoop);
+        if let Some(application) = after_proxy.and_then(|(_, path)| path.split('/').next()) {
+            request = request.header(COOKIE, format!("checked_{application}=true"));
+        }
+
+        request
+            .send()
+            .await
+            .map_err(|error| match self.tls.and_then(|tls| tls.explain(&error)) {
+                Some(failure) => Unanswered::of_login(&failure),
+                None => error.into(),
+            })
+    }
+
+    /// Fails if the answer only says that fctl has not logged in as the server requires.
+    fn check_let_in(&self, url: &str, answer: &Response) -> Result<(), Unanswered> {
+        let asks_for_tls = answer.status() == StatusCode::MOVED_PERMANENTLY
+            && header(answer, &LOCATION).starts_with("https:")
+            && url.starts_with("http:");
+
+        let failure = if self.is_hadoop && asks_for_spnego(answer) {
+            let principal = login::current().kerberos.principal().unwrap_or_default();
+            LoginFailure::new(
+                format!("the server refuses the ticket of {principal} (SPNEGO)"),
+                "name the server by the host name that its principal has, and compare the clocks",
+            )
+        } else if !self.is_hadoop && asks_for_tls {
+            LoginFailure::new(
+                "the server requires TLS",
+                "add -D security.ssl.rest.enabled=true, or give fctl the configuration with which Flink runs",
+            )
+        } else {
+            return Ok(());
+        };
+        Err(Unanswered::of_login(&failure))
+    }
+}
+
+fn asks_for_spnego(answer: &Response) -> bool {
+    answer.status() == StatusCode::UNAUTHORIZED
+        && header(answer, &WWW_AUTHENTICATE).starts_with("Negotiate")
+}
+
+fn header<'a>(answer: &'a Response, name: &HeaderName) -> &'a str {
+    let value = answer.headers().get(name);
+    value.and_then(|value| value.to_str().ok()).unwrap_or("")
 }
 
 /// Why a request got no answer.
@@ -49,6 +181,18 @@ pub(crate) struct Unanswered {
     /// True if the host refused the connection, so no process listens on the port. False if the
     /// host cannot be reached: then its process may still run.
     pub(crate) refused: bool,
+    /// True if the server runs, but fctl has not got past TLS or the login.
+    pub(crate) is_about_login: bool,
+}
+
+impl Unanswered {
+    fn of_login(failure: &LoginFailure) -> Self {
+        Self {
+            cause: failure.to_string(),
+            refused: false,
+            is_about_login: true,
+        }
+    }
 }
 
 impl From<reqwest::Error> for Unanswered {
@@ -66,7 +210,11 @@ impl From<reqwest::Error> for Unanswered {
         } else {
             innermost.to_string()
         };
-        Self { cause, refused }
+        Self {
+            cause,
+            refused,
+            is_about_login: false,
+        }
     }
 }
 
@@ -75,15 +223,9 @@ fn is_connection_refused(error: &(dyn Error + 'static)) -> bool {
     io_error.is_some_and(|error| error.kind() == std::io::ErrorKind::ConnectionRefused)
 }
 
-/// The status and the body of an answer. If the status is an error and its body cannot be read, the
-/// body is empty.
+/// The status and the body of an answer, as for [`Client::exchange`].
 pub(crate) async fn get(client: &Client, url: &str) -> Result<(StatusCode, Vec<u8>), Unanswered> {
-    let answer = client.get(url).send().await?;
-    let status = answer.status();
-    match read_body(answer).await {
-        Err(unanswered) if status.is_success() => Err(unanswered),
-        body => Ok((status, body.unwrap_or_default())),
-    }
+    client.exchange(url, |client, url| client.get(url)).await
 }
 
 async fn read_body(mut answer: Response) -> Result<Vec<u8>, Unanswered> {
@@ -93,6 +235,7 @@ async fn read_body(mut answer: Response) -> Result<Vec<u8>, Unanswered> {
             return Err(Unanswered {
                 cause: format!("the answer is larger than {} MiB", MAX_ANSWER_BYTES >> 20),
                 refused: false,
+                is_about_login: false,
             });
         }
         body.extend_from_slice(&chunk);
@@ -106,9 +249,13 @@ async fn read_body(mut answer: Response) -> Result<Vec<u8>, Unanswered> {
 /// Fails if there is no answer, if its status is an error, or if it is not JSON of a usual size.
 /// The error is the cause in words.
 pub(crate) async fn json(client: &Client, url: &str) -> Result<Value, String> {
-    let (status, body) = get(client, url)
-        .await
-        .map_err(|unanswered| unanswered.cause)?;
+    let answer = get(client, url).await;
+    let (status, body) = answer.map_err(|unanswered| unanswered.cause)?;
+    parse_json(status, &body)
+}
+
+/// The JSON in the body of an answer. Fails as [`json`] does.
+pub(crate) fn parse_json(status: StatusCode, body: &[u8]) -> Result<Value, String> {
     if !status.is_success() {
         return Err(format!("HTTP {status}"));
     }
@@ -120,5 +267,5 @@ pub(crate) async fn json(client: &Client, url: &str) -> Result<Value, String> {
             "the answer has more than {MAX_JSON_VALUES} JSON values"
         ));
     }
-    serde_json::from_slice(&body).map_err(|error| format!("the answer is not JSON: {error}"))
+    serde_json::from_slice(body).map_err(|error| format!("the answer is not JSON: {error}"))
 }

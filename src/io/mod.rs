@@ -10,6 +10,7 @@ pub mod history;
 mod http;
 pub mod limits;
 pub mod lock;
+pub mod login;
 mod progress;
 pub mod rest;
 mod runtime;

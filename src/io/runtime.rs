@@ -9,7 +9,7 @@ use std::ops::ControlFlow;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
-use tokio::runtime::{Builder, Runtime};
+use tokio::runtime::{Builder, Handle, Runtime, RuntimeFlavor};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::mpsc::{Receiver, Sender, channel};
 use tokio::task::JoinHandle;
@@ -31,11 +31,52 @@ pub fn is_out_of_time(needed: Duration) -> bool {
 }
 
 /// The time that a step may take: `bound`, or what is left of the common limit if that is less.
-fn within_limit(bound: Duration) -> Duration {
+pub(super) fn within_limit(bound: Duration) -> Duration {
     match END.get() {
         Some(end) => bound.min(end.saturating_duration_since(Instant::now())),
         None => bound,
     }
+}
+
+/// Makes a call that blocks its thread. On the clients' runtime, the other tasks go on meanwhile.
+pub(super) fn blocking<T>(call: impl FnOnce() -> T) -> T {
+    match Handle::try_current().map(|runtime| runtime.runtime_flavor()) {
+        Ok(RuntimeFlavor::MultiThread) => tokio::task::block_in_place(call),
+        _ => call(),
+    }
+}
+
+/// Makes a call that cannot be cancelled, and waits for it no longer than `limit`. `None` if the
+/// time has passed; its thread then goes on until fctl exits.
+pub(super) fn on_own_thread<T: Send + 'static>(
+    limit: Duration,
+    call: impl FnOnce() -> T + Send + 'static,
+) -> Option<T> {
+    let (sender, receiver) = std::sync::mpsc::channel();
+    let thread = std::thread::Builder::new().spawn(move || drop(sender.send(call())));
+    thread.ok()?;
+    blocking(|| receiver.recv_timeout(limit).ok())
+}
+
+/// Makes a blocking call for each item, all at the same time and within the common limit.
+pub(super) fn side_by_side<I: Sync, T: Send>(items: &[I], call: impl Fn(&I) -> T + Sync) -> Vec<T> {
+    let (end, call) = (END.get(), &call);
+    blocking(|| {
+        std::thread::scope(|scope| {
+            let threads = items.iter().filter_map(|item| {
+                let thread = std::thread::Builder::new().spawn_scoped(scope, move || {
+                    END.set(end);
+                    call(item)
+                });
+                thread.ok()
+            });
+            let started: Vec<_> = threads.collect();
+            started
+                .into_iter()
+                .filter_map(|one| one.join().ok())
+                .collect()
+        })
+    })
 }
 
 /// Messages that wait until the listener takes them. If the listener is slow (a pipe that is not

@@ -2,6 +2,7 @@
 
 use super::{Check, ClusterRule, LiveFindings, LiveSubject, Rule, Topic, nearest};
 use crate::advice::Advice;
+use crate::cluster::zookeeper::servers::ZooKeeperUser;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -39,9 +40,36 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
 
     for znode in &subject.cluster.denied {
         let fact = format!("fctl is not allowed to read {znode}");
-        let help = "check the ACL of the znode (NoAuth); with high-availability.zookeeper.client.acl: creator, only \
-                    Flink itself can read it";
-        findings.at(Severity::Error, znode, fact, help);
+        findings.at(Severity::Error, znode, fact, denied_help(subject));
+    }
+}
+
+/// Says why ZooKeeper answers NoAuth, as far as the login shows it.
+fn denied_help(subject: &LiveSubject<'_>) -> String {
+    let user = subject.live.surroundings.denied_user.clone();
+    let ZooKeeperUser {
+        name,
+        flinks_name,
+        failure,
+    } = user.unwrap_or_default();
+    let yarn = subject.live.yarn.as_ref();
+    let owner = yarn.and_then(|yarn| yarn.application.as_ref());
+    let owner =
+        owner.map(|application| format!(" (the application belongs to {})", application.user));
+
+    match (name, flinks_name, failure) {
+        (_, _, Some(failure)) => format!("fctl is not logged in (NoAuth): {failure}"),
+        (Some(name), Some(flinks), _) => {
+            format!("fctl is logged in as {name}, but Flink as {flinks} (NoAuth): use Flink's keytab")
+        }
+        (Some(name), None, _) => format!(
+            "fctl is logged in as {name} (NoAuth){}: if that is Flink's login and its password is right, another \
+             user owns this root; set your own high-availability.zookeeper.path.root",
+            owner.unwrap_or_default()
+        ),
+        (None, ..) => "check the ACL of the znode (NoAuth); with high-availability.zookeeper.client.acl: creator, \
+                       only Flink itself can read it"
+            .to_owned(),
     }
 }
 

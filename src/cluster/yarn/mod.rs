@@ -271,9 +271,21 @@ pub struct Yarn {
     pub rpc: Vec<String>,
     /// True if the ResourceManagers require Kerberos.
     pub is_secured: bool,
+    /// True if their web port asks for a Kerberos login. Without one, it lets no user change anything.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_spnego: bool,
 }
 
 impl Yarn {
+    /// The URL at which YARN passes requests on to the application, if that runs.
+    pub fn proxy_url(&self) -> Option<String> {
+        let application = self
+            .application
+            .as_ref()
+            .filter(|one| one.rest.is_some() && !one.has_ended())?;
+        Some(format!("{}/proxy/{}", self.active()?.web, application.id))
+    }
+
     /// The active ResourceManager.
     pub fn active(&self) -> Option<&Manager> {
         let mut managers = self.managers.iter();

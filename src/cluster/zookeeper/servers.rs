@@ -44,6 +44,20 @@ pub struct Surroundings {
     pub servers_unknown: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub outside_leader: Option<OutsideLeader>,
+    /// As whom fctl has asked. `None` if it was allowed to read everything.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub denied_user: Option<ZooKeeperUser>,
+}
+
+/// As whom ZooKeeper knows fctl.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct ZooKeeperUser {
+    /// `None` without a login.
+    pub name: Option<String>,
+    /// The principal of Flink, if that is another one.
+    pub flinks_name: Option<String>,
+    /// Why fctl could not log in as Flink does, and what to do.
+    pub failure: Option<String>,
 }
 
 impl Surroundings {

@@ -41,6 +41,8 @@ impl ClusterArguments {
             ("--flink-version", args.flink_version.map(|v| v.to_string())),
             ("--deployment", deployment.map(|d| d.get_name().to_owned())),
             ("--timeout", timeout),
+            ("--keytab", args.login.keytab.clone()),
+            ("--principal", args.login.principal.clone()),
         ];
         let set_options = options
             .iter()
@@ -51,10 +53,15 @@ impl ClusterArguments {
         let dynamic = args.dynamic.iter().filter(is_shown);
         let all = set_options.chain(dynamic.map(|property| ("-D", property)));
 
+        let mut text: String = all
+            .map(|(name, value)| format!(" {name} {}", quoted(value)))
+            .collect();
+        if args.login.ticket_cache {
+            text += " --ticket-cache";
+        }
+
         Self {
-            text: all
-                .map(|(name, value)| format!(" {name} {}", quoted(value)))
-                .collect(),
+            text,
             is_recording: args.from.is_some(),
             is_deep: request.is_deep,
         }

@@ -2,6 +2,7 @@
 
 use super::rest_urls::rest_urls;
 use super::{ClusterAccess, Context};
+use crate::cluster::hosts::PublishedPort;
 use crate::cluster::namespaces::namespaces;
 use crate::cluster::place::ClusterLocation;
 use crate::cluster::reading::{Connection, Live, Rest};
@@ -15,6 +16,7 @@ use crate::error::Error;
 use crate::flink::Version;
 use crate::flink::target::Deployment;
 use crate::io::limits::MAX_SNAPSHOT_BYTES;
+use crate::io::yarn::Question;
 use crate::io::zookeeper::ensemble::ZooKeeperSession;
 use crate::io::{self, Runtimes, Started};
 use std::path::Path;
@@ -45,8 +47,20 @@ pub(crate) struct Reading {
 #[derive(Debug)]
 struct PendingQuestions {
     runtimes: Rc<Runtimes>,
-    rest: Option<(String, Started<Rest>)>,
+    questions: Questions,
+    rest: Option<Started<Rest>>,
     yarn: Option<Started<Yarn>>,
+}
+
+/// What the leader and YARN are asked.
+#[derive(Debug)]
+struct Questions {
+    /// The URL of the leader's REST API, and the ports that the leader publishes.
+    leader: Option<(String, Vec<PublishedPort>)>,
+    /// The REST URLs of the JobManagers that the configuration names.
+    job_managers: Vec<String>,
+    yarn: Option<Question>,
+    timeout: Duration,
 }
 
 impl PendingQuestions {
@@ -73,19 +87,71 @@ impl PendingQuestions {
         };
 
         let published = PublishedLeader::of(cluster);
-        let yarn = gather::question(access, context, published, asks_rest, host)?;
-        let leader = hosts::leader(cluster).filter(|_| asks_rest);
+        let questions = Questions {
+            yarn: gather::question(access, context, published, asks_rest, host)?,
+            leader: hosts::leader(cluster).filter(|_| asks_rest),
+            job_managers,
+            timeout: access.timeout,
+        };
+        Ok(Self::ask(questions, runtimes))
+    }
 
-        Ok(Self {
+    fn ask(questions: Questions, runtimes: Rc<Runtimes>) -> Self {
+        let (yarn, leader) = (questions.yarn.clone(), questions.leader.clone());
+        let (job_managers, timeout) = (questions.job_managers.clone(), questions.timeout);
+
+        Self {
             yarn: yarn.map(|question| runtimes.start(io::yarn::ask(question))),
             rest: leader.map(|(url, ports)| {
-                let answer =
-                    io::rest::probe::leader(url.clone(), ports, job_managers, access.timeout);
-                (url, runtimes.start(answer))
+                runtimes.start(io::rest::probe::leader(url, ports, job_managers, timeout))
             }),
+            questions,
             runtimes,
-        })
+        }
     }
+
+    /// Waits for the answers, and adds them to `live`. If only YARN's proxy reaches the leader, the
+    /// questions are asked once more.
+    fn finish(self, live: &mut Live) {
+        let (runtimes, timeout) = (&self.runtimes, self.questions.timeout);
+        let late = || Some("no answer within the time limit".to_owned());
+
+        if let (Some(answer), Some((url, _))) = (self.rest, &self.questions.leader) {
+            // The error says that its jobs are not known. Without it, there would seem to be none.
+            let rest = runtimes.finish(timeout * 3, answer);
+            live.rest = Some(rest.unwrap_or_else(|_| Rest {
+                url: url.clone(),
+                error: late(),
+                ..Rest::default()
+            }));
+        }
+
+        if let Some(answer) = self.yarn {
+            let yarn = runtimes.finish(timeout * 6, answer);
+            live.yarn = Some(yarn.unwrap_or_else(|_| Yarn {
+                error: late(),
+                ..Yarn::default()
+            }));
+        }
+
+        if let Some((url, proxy)) = refusing_leader_and_proxy(live) {
+            let switching = io::rest::probe::switch_to_proxy(url, proxy, timeout);
+            if runtimes.run(timeout * 2, switching) == Ok(true) {
+                Self::ask(self.questions, self.runtimes).finish(live);
+            }
+        }
+    }
+}
+
+/// The URL of a leader on YARN that may refuse only this machine, and that of YARN's proxy for it.
+fn refusing_leader_and_proxy(live: &Live) -> Option<(String, String)> {
+    let (rest, yarn) = (live.rest.as_ref()?, live.yarn.as_ref()?);
+    // A leader that hangs would let the proxy wait, too. Secured networks often drop requests.
+    let may_refuse = rest.alive || rest.gone || yarn.is_secured;
+    let proxy = yarn
+        .proxy_url()
+        .filter(|_| rest.error.is_some() && may_refuse)?;
+    Some((rest.url.clone(), proxy))
 }
 
 impl Reading {
@@ -115,25 +181,7 @@ impl Reading {
             return;
         };
 
-        let late = || Some("no answer within the time limit".to_owned());
-        if let Some((url, answer)) = pending.rest {
-            let rest = pending.runtimes.finish(access.timeout * 3, answer);
-            // The error says that its jobs are not known. Without it, there would seem to be none.
-            self.live.rest = Some(rest.unwrap_or_else(|_| Rest {
-                url,
-                error: late(),
-                ..Rest::default()
-            }));
-        }
-
-        if let Some(answer) = pending.yarn {
-            let yarn = pending.runtimes.finish(access.timeout * 6, answer);
-            self.live.yarn = Some(yarn.unwrap_or_else(|_| Yarn {
-                error: late(),
-                ..Yarn::default()
-            }));
-        }
-
+        pending.finish(&mut self.live);
         if self.cluster.detected.certain().is_none() {
             self.cluster = read_cluster(&self.live, access.flink_version);
         }
@@ -260,6 +308,9 @@ pub(crate) fn begin(
         Vec::new()
     };
     ensemble.close();
+    if !cluster.denied.is_empty() {
+        live.surroundings.denied_user = Some(ensemble.user());
+    }
 
     let sessions = cluster.sessions(&live.tree);
     let is_own = |connection: &Connection| sessions.contains(&connection.session);

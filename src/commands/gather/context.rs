@@ -8,6 +8,7 @@ use crate::cluster::storage::Location;
 use crate::cluster::storage::location::PathDefaults;
 use crate::config::Config;
 use crate::error::Error;
+use crate::flink::login::LoginSettings;
 use crate::flink::scenarios::OutageExits;
 use crate::flink::target::{Deployment, Distribution, Masters};
 use crate::flink::{Settings, Version};
@@ -137,6 +138,11 @@ impl Context {
             from: file.to_owned(),
             ..self.clone()
         }
+    }
+
+    /// How Flink logs in to other services.
+    pub(super) fn login_settings(&self) -> LoginSettings {
+        LoginSettings::resolve(&self.config, self.version)
     }
 
     /// The hosts of `conf/masters`.

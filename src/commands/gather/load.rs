@@ -5,7 +5,7 @@ use super::arguments::ClusterArguments;
 use super::cluster::existing_znodes;
 use super::context::Context;
 use super::locate::{self, LocatedConfig};
-use super::yarn;
+use super::{login, yarn};
 use crate::cli::ClusterRequest;
 use crate::cluster::namespaces::copied_id;
 use crate::commands::host::Host;
@@ -41,6 +41,10 @@ impl ClusterAccess {
             hadoop_conf: args.hadoop_conf.clone(),
             arguments: ClusterArguments::new(request, None),
         };
+
+        if args.from.is_none() {
+            login::configure(args, &access.context, host);
+        }
 
         let found_id = if !request.is_about_one || args.from.is_some() {
             None

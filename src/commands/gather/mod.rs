@@ -25,6 +25,7 @@ mod judged;
 mod kustomize;
 mod load;
 mod locate;
+mod login;
 mod neighbours;
 mod project;
 pub(crate) mod read_store;

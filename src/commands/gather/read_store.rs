@@ -36,6 +36,7 @@ pub(crate) fn read_store(
     let hadoop = storage::hadoop_conf(access.hadoop_conf.as_deref(), &context.config, host.env)?;
     let s3 = S3Settings::resolve(&context.config, &hadoop, host.env);
     let place = locate_store(context, hadoop.default_authority())?;
+    storage::log_in(&place.root.fs, &hadoop);
     let root = place.root.to_string();
     let pointers = reading.map_or_else(Vec::new, |r| pointers_of(r, &place.defaults));
     let pointers = Arc::new(pointers);

@@ -10,8 +10,7 @@ pub(super) fn rest_urls(context: &Context) -> Vec<String> {
         let entry = context.config.get(key)?;
         Some(entry.text().trim().to_owned())
     };
-    let has_tls =
-        value("security.ssl.rest.enabled").is_some_and(|on| on.eq_ignore_ascii_case("true"));
+    let has_tls = context.login_settings().rest.has_tls;
     let scheme = if has_tls { "https" } else { "http" };
     let url = |host: &str, port: &str| {
         let port_number = port.parse().ok()?;

@@ -230,6 +230,10 @@ pub(crate) fn search(
         defaults,
     };
 
+    for root in &search.roots {
+        storage::log_in(&root.directory.fs, &hadoop);
+    }
+
     let timeout = access.timeout;
     let spinner = Spinner::new("searching for checkpoints");
     let progress = ReadProgress::default();

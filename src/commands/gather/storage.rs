@@ -292,7 +292,7 @@ fn read_znodes(
     match cluster::begin(access, options.asks_rest, host) {
         Ok(reading) => Ok(Some(reading)),
         // The storage can be listed without ZooKeeper. Other errors are about both.
-        Err(error @ Error::Unreachable { .. }) if options.only.is_none() => {
+        Err(error) if error.is_about_service() && options.only.is_none() => {
             unread.skip("zookeeper", &error);
             unread.errors.push(error);
             Ok(None)

@@ -138,6 +138,13 @@ fn yarn_site(
     Ok(site.map(|(_, conf)| conf).unwrap_or_default())
 }
 
+/// The addresses of the ResourceManagers, after fctl has logged in for them.
+fn prepared_managers(access: &ClusterAccess, site: &HadoopConf) -> Vec<String> {
+    let managers = manager_addresses(access, site);
+    yarn::log_in(&managers, site);
+    managers
+}
+
 /// The addresses of the ResourceManagers that the user named, else of those in `yarn-site.xml`.
 fn manager_addresses(access: &ClusterAccess, site: &HadoopConf) -> Vec<String> {
     if access.resource_managers.is_empty() {
@@ -170,7 +177,7 @@ pub(crate) fn managers(
     host: &Host<'_>,
 ) -> Result<Vec<String>, Error> {
     let site = yarn_site(access, context, host)?;
-    Ok(manager_addresses(access, &site))
+    Ok(prepared_managers(access, &site))
 }
 
 /// What YARN is asked about a cluster. `None` if the cluster does not run there.
@@ -194,7 +201,7 @@ pub(crate) fn question(
     let has_ha = context.settings.ha.mode.value != HaMode::None;
     let attempts = ForecastOptions::read(&context.config, Version::V1_20, has_ha).attempts;
     Ok(Some(Question {
-        managers: manager_addresses(access, &site),
+        managers: prepared_managers(access, &site),
         step: access.timeout,
         application,
         leader,

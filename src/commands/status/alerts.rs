@@ -35,7 +35,7 @@ pub(super) fn run(
             let exit = verdict::exit(&findings, args.judged);
             (known.update(path, &run, now_ms)?, exit)
         }
-        Err(error @ Error::Unreachable { .. }) => {
+        Err(error) if error.is_about_service() => {
             let exit = error.exit();
             (
                 known.update(path, &StatusRun::Failed(&error), now_ms)?,

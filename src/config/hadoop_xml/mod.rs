@@ -54,6 +54,8 @@ pub struct NameNode {
     pub rpc: Option<String>,
     /// Where its web pages are.
     pub http: Option<String>,
+    /// Where its web pages are with TLS.
+    pub https: Option<String>,
 }
 
 impl HadoopConf {
@@ -248,6 +250,7 @@ impl HadoopConf {
         let namenode = |suffix: &str| NameNode {
             rpc: self.trimmed(&format!("dfs.namenode.rpc-address{suffix}")),
             http: self.trimmed(&format!("dfs.namenode.http-address{suffix}")),
+            https: self.trimmed(&format!("dfs.namenode.https-address{suffix}")),
         };
 
         let ids = self.list(&format!("dfs.ha.namenodes.{authority}"));
@@ -256,6 +259,12 @@ impl HadoopConf {
         }
         let suffixes = ids.iter().map(|id| format!(".{authority}.{id}"));
         suffixes.map(|suffix| namenode(&suffix)).collect()
+    }
+
+    /// True if the servers of Hadoop accept only clients with a Kerberos login.
+    pub fn requires_kerberos(&self) -> bool {
+        let method = self.trimmed("hadoop.security.authentication");
+        method.is_some_and(|method| method.eq_ignore_ascii_case("kerberos"))
     }
 }
 

@@ -11,6 +11,7 @@ pub mod session;
 pub mod switchover;
 mod undone;
 mod write_file;
+pub mod yarn_rights;
 mod yarn_rpc;
 mod znodes;
 

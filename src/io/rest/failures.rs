@@ -3,6 +3,7 @@
 use super::super::http::json;
 use crate::cluster::reading::{JobFailure, RestJob};
 use crate::config::secrets;
+use crate::io::http::Client;
 use crate::words::shortened;
 use serde_json::Value;
 
@@ -17,7 +18,7 @@ const LOST_TASK_MANAGER: [&str; 5] = [
 
 /// The last failures of a job, the latest first. Flink keeps 16 of them. Empty for a job that has
 /// never restarted.
-pub(super) async fn read(client: &reqwest::Client, base: &str, job: &RestJob) -> Vec<JobFailure> {
+pub(super) async fn read(client: &Client, base: &str, job: &RestJob) -> Vec<JobFailure> {
     let has_restarted = job
         .checkpoints
         .is_none_or(|checkpoints| checkpoints.restored > 0);

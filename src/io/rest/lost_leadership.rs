@@ -1,6 +1,7 @@
 //! Sees an old leader step down by asking its REST API, which answers 503 from then on (measured,
 //! `docs/measured.md`).
 
+use crate::io::http::Client;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
@@ -98,7 +99,7 @@ impl Drop for LeadershipWatch {
     }
 }
 
-async fn ask_repeatedly(client: reqwest::Client, url: String, observed: Arc<Observed>) {
+async fn ask_repeatedly(client: Client, url: String, observed: Arc<Observed>) {
     loop {
         // An answer to a question from before `arm` says nothing about what happened after it.
         let counts = observed.is_armed.load(Ordering::SeqCst);
@@ -132,7 +133,7 @@ enum Answer {
     Unclear,
 }
 
-async fn ask(client: &reqwest::Client, url: &str) -> Answer {
+async fn ask(client: &Client, url: &str) -> Answer {
     match crate::io::http::get(client, url).await {
         Ok((status, _)) if status.is_success() => Answer::Leads,
         Ok((reqwest::StatusCode::SERVICE_UNAVAILABLE, _)) => Answer::HasNoLeader,

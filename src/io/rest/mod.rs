@@ -10,7 +10,7 @@ pub mod probe;
 mod standbys;
 mod task_managers;
 
-use super::http::json;
+use super::http::{Client, json};
 use crate::cluster::jobs::without_old_copies;
 use crate::cluster::reading::{CheckpointCounts, CheckpointRetention, Rest, RestJob, Tasks};
 use crate::flink::version::Version;
@@ -46,7 +46,7 @@ pub async fn ask(url: String, known: KnownAddresses, deadline: Duration) -> Rest
     let client = match super::http::client(&url, deadline * 2) {
         Ok(client) => client,
         Err(error) => {
-            rest.error = Some(error.to_string());
+            rest.error = Some(error);
             return rest;
         }
     };
@@ -61,7 +61,11 @@ pub async fn ask(url: String, known: KnownAddresses, deadline: Duration) -> Rest
             rest.error = Some(reason);
             let url = base_url(&rest.url);
             let any_answer = super::http::get(&client, &url);
-            rest.alive = matches!(tokio::time::timeout_at(end, any_answer).await, Ok(Ok(_)));
+            match tokio::time::timeout_at(end, any_answer).await {
+                Ok(Ok(_)) => rest.alive = true,
+                Ok(Err(failure)) => rest.alive = failure.is_about_login,
+                Err(_) => {}
+            }
         }
         Err(_) => rest.error = Some(format!("no answer within {deadline:?}")),
     }
@@ -71,7 +75,7 @@ pub async fn ask(url: String, known: KnownAddresses, deadline: Duration) -> Rest
 /// Adds what the cluster shows beyond its overview. Answers that come after `end` are missing in
 /// the result.
 async fn read_details(
-    client: &reqwest::Client,
+    client: &Client,
     rest: &mut Rest,
     clock_ms: Option<i64>,
     known: KnownAddresses,
@@ -111,7 +115,7 @@ fn base_url(url: &str) -> String {
 /// Reads the cluster and the list of its jobs. Returns the time of the JobManager's clock in
 /// milliseconds, which only a running job can show.
 async fn read_overview(
-    client: &reqwest::Client,
+    client: &Client,
     rest: &mut Rest,
     start: Instant,
 ) -> Result<Option<i64>, String> {
@@ -185,7 +189,7 @@ fn tasks(counts: &Value) -> Option<Tasks> {
 }
 
 /// Adds the checkpoints to the jobs, as far as the answers come before `end`.
-async fn read_checkpoints(client: &reqwest::Client, rest: &mut Rest, end: tokio::time::Instant) {
+async fn read_checkpoints(client: &Client, rest: &mut Rest, end: tokio::time::Instant) {
     let jobs = std::mem::take(&mut rest.jobs);
     let base = base_url(&rest.url);
     let mut answers = futures::stream::iter(jobs.iter().take(MAX_JOBS).cloned())
@@ -211,7 +215,7 @@ async fn read_checkpoints(client: &reqwest::Client, rest: &mut Rest, end: tokio:
 
 /// Adds its checkpoints to a job. A job that is just starting, or that has none, shows no
 /// checkpoints. That is not an error of the server.
-async fn with_checkpoints(client: reqwest::Client, base: String, job: RestJob) -> RestJob {
+async fn with_checkpoints(client: Client, base: String, job: RestJob) -> RestJob {
     let statistics_url = format!("{base}/jobs/{}/checkpoints", job.id);
     let settings_url = format!("{base}/jobs/{}/checkpoints/config", job.id);
     let (statistics, settings, needed_slots) = futures::join!(
@@ -276,7 +280,7 @@ fn retention(externalization: &Value) -> Option<CheckpointRetention> {
 }
 
 /// The number of slots that a job needs. `None` if all of its tasks have one.
-async fn read_needed_slots(client: &reqwest::Client, base: &str, job: &RestJob) -> Option<i64> {
+async fn read_needed_slots(client: &Client, base: &str, job: &RestJob) -> Option<i64> {
     job.tasks.filter(|tasks| tasks.waiting > 0)?;
     let details = json(client, &format!("{base}/jobs/{}", job.id)).await;
     needed_slots(&details.ok()?)

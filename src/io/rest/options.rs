@@ -2,7 +2,7 @@
 
 use crate::config::value::{DurationGrammar, parse_duration};
 use crate::flink::version::Version;
-use crate::io::http::json;
+use crate::io::http::{Client, json};
 use serde_json::Value;
 
 /// From this version on, the cache of the checkpoints has an option of its own
@@ -49,11 +49,7 @@ impl HaOptions {
 }
 
 /// Asks the leader for its configuration.
-pub(super) async fn read(
-    client: &reqwest::Client,
-    base: &str,
-    version: Option<Version>,
-) -> LeaderOptions {
+pub(super) async fn read(client: &Client, base: &str, version: Option<Version>) -> LeaderOptions {
     match json(client, &format!("{base}/jobmanager/config")).await {
         Ok(entries) => leader_options(&entries, version),
         Err(_) => LeaderOptions::default(),

@@ -7,7 +7,8 @@ use crate::cluster::hosts::PublishedPort;
 use crate::cluster::reading::{Rest, RestJob};
 use crate::flink::options;
 use crate::flink::restart::RestartOptions;
-use crate::io::http::json;
+use crate::io::http::{Client, json};
+use crate::io::login;
 use crate::plan::switchover::Port;
 use crate::plan::switchover::progress::{JobNow, RestNow};
 use futures::StreamExt as _;
@@ -51,8 +52,28 @@ pub async fn leader(
     rest
 }
 
+/// Sends all further requests for the REST API to YARN's proxy, if that reaches the leader and this
+/// machine does not. Returns true if so. On MRS, Flink accepts only a list of addresses.
+pub async fn switch_to_proxy(url: String, proxy: String, timeout: Duration) -> bool {
+    let answers = async |client: Result<Client, String>, base: &str| {
+        let overview = format!("{}/overview", base.trim_end_matches('/'));
+        let Ok(client) = client else { return false };
+        let answer = json(&client, &overview).await;
+        answer.is_ok_and(|overview| overview["flink-version"].is_string())
+    };
+
+    answers(crate::io::http::hadoop_client(&proxy, timeout), &proxy).await
+        && !answers(crate::io::http::client(&url, timeout), &url).await
+        && login::current().use_rest_proxy(proxy)
+}
+
 /// True if all ports that a JobManager publishes refuse connections, so its process is gone.
 pub async fn is_gone(ports: Vec<PublishedPort>, deadline: Duration) -> bool {
+    // The ports refuse this machine even while the process runs.
+    if login::current().rest_proxy.get().is_some() {
+        return false;
+    }
+
     let addresses: Option<Vec<_>> = ports.into_iter().map(|(.., address)| address).collect();
     let probes = addresses
         .unwrap_or_default()
@@ -80,7 +101,7 @@ pub async fn restart_options(url: &str, timeout: Duration) -> Option<RestartOpti
 
 /// What the REST API of a new leader says about its TaskManagers and these jobs. `None` if it does
 /// not answer well.
-pub async fn read_jobs(client: &reqwest::Client, url: &str, ids: &[String]) -> Option<RestNow> {
+pub async fn read_jobs(client: &Client, url: &str, ids: &[String]) -> Option<RestNow> {
     let base = url.trim_end_matches('/').to_owned();
     let overview = json(client, &format!("{base}/overview")).await.ok()?;
     let job_overview = json(client, &format!("{base}/jobs/overview")).await.ok()?;
@@ -96,7 +117,7 @@ pub async fn read_jobs(client: &reqwest::Client, url: &str, ids: &[String]) -> O
 
 /// Adds to a listed job the checkpoint from which it was restored. fctl asks for that only when the
 /// job runs. Before, Flink has no checkpoints to show, and would repeat that answer for seconds.
-async fn read_job(client: &reqwest::Client, base: &str, job: RestJob) -> JobNow {
+async fn read_job(client: &Client, base: &str, job: RestJob) -> JobNow {
     let checkpoints = if job.state == "RUNNING" {
         let url = format!("{base}/jobs/{}/checkpoints", job.id);
         json(client, &url).await.unwrap_or_default()
@@ -132,7 +153,7 @@ pub async fn task_managers(url: &str, timeout: Duration) -> Vec<String> {
 /// Fails if the REST server does not answer at all. Each HTTP status is an answer: a standby
 /// redirects or forwards requests to the leader, and answers 503 if there is none.
 pub async fn check_answers(url: String, timeout: Duration) -> Result<(), String> {
-    let client = crate::io::http::client(&url, timeout).map_err(|error| error.to_string())?;
+    let client = crate::io::http::client(&url, timeout)?;
     let url = format!("{}/config", url.trim_end_matches('/'));
     match crate::io::http::get(&client, &url).await {
         Ok(_) => Ok(()),

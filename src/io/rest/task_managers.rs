@@ -7,7 +7,7 @@ use super::options::LeaderOptions;
 use super::probe;
 use crate::cluster::address::{host_of, port_of};
 use crate::cluster::reading::SilentTaskManager;
-use crate::io::http::json;
+use crate::io::http::{Client, json};
 use crate::plan::switchover::Port;
 use crate::words::span;
 use futures::StreamExt as _;
@@ -36,7 +36,7 @@ struct ListedTaskManager {
 /// Finds the TaskManagers that do not respond. `clock_ms` is the time of the JobManager's clock,
 /// `rpc` the host and port of its RPC endpoint.
 pub(super) async fn find_silent(
-    client: &reqwest::Client,
+    client: &Client,
     base: &str,
     options: &LeaderOptions,
     clock_ms: Option<i64>,

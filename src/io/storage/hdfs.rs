@@ -3,6 +3,7 @@
 use super::api::{Storage, StorageFailure, StoredEntry};
 use crate::cluster::storage::{FileSystem, Unwritable};
 use crate::config::hadoop_xml::HadoopConf;
+use crate::io::login::{self, LoginFailure, TicketSource};
 use crate::words::size;
 use futures::StreamExt as _;
 use futures::future::BoxFuture;
@@ -95,12 +96,12 @@ impl Hdfs {
 
         // Without a directory, hdfs-native would add the files in $HADOOP_CONF_DIR or $HADOOP_HOME to
         // these options. /dev/null contains no file.
-        let client = ClientBuilder::new()
+        let builder = ClientBuilder::new()
             .with_url(url)
             .with_config_dir("/dev/null")
-            .with_config(options)
-            .build();
-        match client {
+            .with_config(options);
+        let tickets = tickets(fs, conf).map_err(|failure| format!("{namenodes}: {failure}"))?;
+        match with_tickets(builder, tickets).build() {
             Ok(client) => Ok(Self {
                 client,
                 namenodes,
@@ -128,6 +129,49 @@ impl Hdfs {
             _ => StorageFailure::Failed(error_text(error, &self.namenodes)),
         }
     }
+}
+
+/// Logs in before a reading begins, because the KDC has deadlines of its own. A failure is reported
+/// when the storage is opened.
+pub fn log_in(fs: &FileSystem, conf: &HadoopConf) {
+    if let Ok(Some(_)) = tickets(fs, conf) {
+        login::current().prepare_spnego(&super::safe_mode::web_urls(fs, conf));
+    }
+}
+
+/// The login, with tickets for the NameNodes. `None` if this is no HDFS that requires Kerberos.
+fn tickets(fs: &FileSystem, conf: &HadoopConf) -> Result<Option<TicketSource>, LoginFailure> {
+    if !matches!(fs.scheme.as_str(), "hdfs" | "viewfs") || !conf.requires_kerberos() {
+        return Ok(None);
+    }
+
+    let pattern = conf.trimmed("dfs.namenode.kerberos.principal");
+    let principals = conf
+        .namenodes(&fs.authority)
+        .into_iter()
+        .filter_map(|namenode| {
+            let address = namenode.rpc.unwrap_or_else(|| fs.authority.clone());
+            let host = address.split(':').next()?.to_ascii_lowercase();
+            Some(pattern.as_ref()?.replace("_HOST", &host))
+        });
+    let principals: Vec<String> = principals.collect();
+    login::current().prepare_hdfs(&principals).map(Some)
+}
+
+fn with_tickets(mut builder: ClientBuilder, tickets: Option<TicketSource>) -> ClientBuilder {
+    let Some(tickets) = tickets else {
+        return builder;
+    };
+    if let Some(principal) = tickets.principal {
+        builder = builder.with_kerberos_principal(principal);
+    }
+    if let Some(keytab) = tickets.keytab {
+        builder = builder.with_kerberos_keytab(keytab);
+    }
+    if let Some(cache) = tickets.cache {
+        builder = builder.with_kerberos_cache(cache);
+    }
+    builder
 }
 
 /// The block size times the number of replicas. The defaults are Hadoop's.
@@ -188,6 +232,7 @@ fn error_text(error: &HdfsError, namenodes: &str) -> String {
                 _ => format!("{class_name}: {cause}"),
             }
         }
+        HdfsError::GSSAPIError(_, _, text) => format!("the Kerberos login failed: {}", text.trim()),
         other => other.to_string().lines().next().unwrap_or("").to_owned(),
     };
 
@@ -196,6 +241,11 @@ fn error_text(error: &HdfsError, namenodes: &str) -> String {
     } else if text.contains("RPC listener disconnected") {
         format!(
             "{namenodes}: the server closed the connection; it is not a NameNode, or it requires Kerberos"
+        )
+    } else if text.contains("All DataNodes failed") && login::current().kerberos.has_logged_in() {
+        format!(
+            "{namenodes}: no DataNode hands out the data; check that they run, and that hdfs-site.xml has the \
+             cluster's dfs.data.transfer.protection"
         )
     } else {
         format!("{namenodes}: {text}")

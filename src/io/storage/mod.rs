@@ -26,7 +26,7 @@ mod state_files;
 pub use api::{Storage, StorageFailure, StoredEntry};
 pub use checkpoint_search::{CheckpointSearch, FoundStartPoints, SearchRoot, find_start_points};
 pub use hadoop::{ConfigDirectory, find_site_file, hadoop_conf};
-pub use hdfs::Hdfs;
+pub use hdfs::{Hdfs, log_in};
 pub use local::LocalDisk;
 pub use open::Stores;
 #[cfg(not(feature = "s3"))]

@@ -84,7 +84,7 @@ async fn check_root(
 ) -> Result<(), String> {
     let root = reading.place.root.clone();
     let path = root.path.text();
-    let addresses = safe_mode::http_addresses(&root.fs, stores.hadoop());
+    let addresses = safe_mode::web_urls(&root.fs, stores.hadoop());
     let (namenodes, existence, unwritable) = futures::join!(
         safe_mode::ask_namenodes(addresses, deadline),
         check_exists(Arc::clone(storage), root, deadline),

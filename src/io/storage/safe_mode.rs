@@ -2,6 +2,7 @@
 
 use crate::cluster::storage::FileSystem;
 use crate::config::hadoop_xml::{HadoopConf, NameNode};
+use crate::io::http;
 use serde_json::Value;
 use std::time::Duration;
 
@@ -12,16 +13,16 @@ pub(super) struct NameNodes {
     pub(super) free_bytes: Option<u64>,
 }
 
-/// Asks the NameNodes at these HTTP addresses. If one of them is active, only its answer counts.
-pub(super) async fn ask_namenodes(addresses: Vec<String>, deadline: Duration) -> NameNodes {
+/// Asks the NameNodes at these URLs. If one of them is active, only its answer counts.
+pub(super) async fn ask_namenodes(urls: Vec<String>, deadline: Duration) -> NameNodes {
     let mut answer_of_standbys = NameNodes::default();
-    let Ok(client) = crate::io::http::client("http:", deadline) else {
-        return answer_of_standbys;
-    };
 
-    for address in addresses {
-        let status = read_bean(client.clone(), address.clone(), "NameNodeStatus");
-        let info = read_bean(client.clone(), address, "NameNodeInfo");
+    for url in urls {
+        let Ok(client) = http::hadoop_client(&url, deadline) else {
+            continue;
+        };
+        let status = read_bean(&client, &url, "NameNodeStatus");
+        let info = read_bean(&client, &url, "NameNodeInfo");
         let (Some(status), Some(info)) = futures::join!(status, info) else {
             continue;
         };
@@ -41,46 +42,54 @@ pub(super) async fn ask_namenodes(addresses: Vec<String>, deadline: Duration) ->
     answer_of_standbys
 }
 
-/// The addresses of the JMX pages of the NameNodes.
-pub(super) fn http_addresses(fs: &FileSystem, conf: &HadoopConf) -> Vec<String> {
+/// The URLs of the web pages of the NameNodes.
+pub(super) fn web_urls(fs: &FileSystem, conf: &HadoopConf) -> Vec<String> {
     if fs.scheme != "hdfs" {
         return Vec::new();
     }
-    let namenodes = conf.namenodes(&fs.authority).into_iter();
-    namenodes
-        .filter_map(|namenode| http_address(&namenode, &fs.authority))
+    let policy = conf.trimmed("dfs.http.policy").unwrap_or_default();
+    let url = |namenode: NameNode| {
+        let (scheme, address) = if policy.eq_ignore_ascii_case("HTTPS_ONLY") {
+            ("https", namenode.https?)
+        } else {
+            ("http", namenode.http?)
+        };
+        let rpc = namenode.rpc.as_deref().unwrap_or(&fs.authority);
+        Some(format!("{scheme}://{}", web_address(&address, rpc)))
+    };
+    conf.namenodes(&fs.authority)
+        .into_iter()
+        .filter_map(url)
         .collect()
 }
 
 /// The address of a NameNode's web pages. `0.0.0.0` there stands for the host of its RPC address
 /// (`DFSUtil.substituteForWildcardAddress`).
-fn http_address(namenode: &NameNode, authority: &str) -> Option<String> {
-    let address = namenode.http.as_ref()?;
+fn web_address(address: &str, rpc: &str) -> String {
     let Some(port) = ["0.0.0.0:", "[::]:"]
         .iter()
         .find_map(|wildcard| address.strip_prefix(wildcard))
     else {
-        return Some(address.clone());
+        return address.to_owned();
     };
 
-    let rpc = namenode.rpc.as_deref().unwrap_or(authority);
     let without_user = rpc.rsplit('@').next().unwrap_or(rpc);
     let host = match without_user.rsplit_once(':') {
         Some((host, _)) if !host.ends_with(':') => host,
         _ => without_user,
     };
-    Some(format!("{host}:{port}"))
+    format!("{host}:{port}")
 }
 
-async fn read_bean(client: reqwest::Client, address: String, name: &str) -> Option<Value> {
-    let url = format!("http://{address}/jmx?qry=Hadoop:service=NameNode,name={name}");
-    let page = crate::io::hadoop_web::json(&client, &url).await.ok()?;
+async fn read_bean(client: &http::Client, base: &str, name: &str) -> Option<Value> {
+    let url = format!("{base}/jmx?qry=Hadoop:service=NameNode,name={name}");
+    let page = crate::io::hadoop_web::json(client, &url).await.ok()?;
     page["beans"].get(0).cloned()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::http_addresses;
+    use super::web_urls;
     use crate::cluster::storage::FileSystem;
     use crate::config::hadoop_xml::HadoopConf;
 
@@ -95,7 +104,7 @@ mod tests {
                 scheme: "hdfs".to_owned(),
                 authority: authority.to_owned(),
             };
-            http_addresses(&fs, &conf).join(" ")
+            web_urls(&fs, &conf).join(" ").replace("http://", "")
         };
 
         let single = [("dfs.namenode.http-address", "0.0.0.0:9870")];

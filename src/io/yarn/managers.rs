@@ -86,7 +86,7 @@ pub(super) fn active_url(managers: &[Manager]) -> Result<&str, String> {
 /// The configuration that a ResourceManager shows. It can differ from the files of this machine.
 pub(super) async fn read_configuration(web: &str, timeout: Duration) -> Result<HadoopConf, String> {
     let url = format!("{web}/conf");
-    let client = http::client(&url, timeout).map_err(|error| error.to_string())?;
+    let client = http::hadoop_client(&url, timeout)?;
     let (status, body) = hadoop_web::get(&client, &url)
         .await
         .map_err(|failure| failure.cause)?;
@@ -106,7 +106,7 @@ pub(super) async fn read_configuration(web: &str, timeout: Duration) -> Result<H
 /// The answer of the REST API to a path such as `apps/application_1700000000000_0042`.
 pub(super) async fn get(web: &str, timeout: Duration, path: &str) -> Result<Value, String> {
     let url = format!("{}/ws/v1/cluster/{path}", web.trim_end_matches('/'));
-    let client = http::client(&url, timeout).map_err(|error| error.to_string())?;
+    let client = http::hadoop_client(&url, timeout)?;
 
     let mut answer = hadoop_web::json(&client, &url).await;
     for _ in 0..MAX_REPETITIONS {
@@ -118,13 +118,5 @@ pub(super) async fn get(web: &str, timeout: Duration, path: &str) -> Result<Valu
         answer = hadoop_web::json(&client, &url).await;
     }
 
-    answer.map_err(|reason| {
-        if reason.starts_with("HTTP 401") {
-            format!(
-                "{reason}: it requires a Kerberos login (SPNEGO), which fctl does not support yet"
-            )
-        } else {
-            reason
-        }
-    })
+    answer
 }

@@ -10,8 +10,8 @@ use self::answers::{
     elements, missing, parse_application, parse_attempts, parse_exit_code, required_text, text,
 };
 use self::managers::{active_url, get, read_configuration, read_managers};
-use super::http;
 use super::rest::probe;
+use super::{http, login};
 use crate::cluster::place::address;
 use crate::cluster::yarn::leader::PublishedLeader;
 use crate::cluster::yarn::{Application, Attempt, NextMasterMemory, Yarn};
@@ -66,6 +66,14 @@ struct YarnConf {
     is_shown: bool,
 }
 
+/// Gets the tickets for the ResourceManagers if their configuration asks for Kerberos. The KDC has
+/// deadlines of its own, so this is no part of a step.
+pub fn log_in(managers: &[String], site: &HadoopConf) {
+    if site.requires_kerberos() {
+        login::current().prepare_spnego(managers);
+    }
+}
+
 /// Reads everything that YARN knows about an application. Errors are part of the result.
 pub async fn ask(question: Question) -> Yarn {
     let yarn = ask_once(question.clone()).await;
@@ -104,8 +112,8 @@ async fn ask_once(question: Question) -> Yarn {
             .unwrap_or_else(|_| question.site.clone())
             .read_by(version),
     };
-    let authentication = yarn_conf.conf.get("hadoop.security.authentication");
-    yarn.is_secured = authentication.as_deref() == Some("kerberos");
+    yarn.has_spnego = login::current().spnego_servers.contains(&active);
+    yarn.is_secured = yarn_conf.conf.requires_kerberos();
 
     let configured = yarn_conf.conf.resource_managers().into_iter();
     let rpc_probes = configured
@@ -407,6 +415,7 @@ async fn requested_attempts(
 ) -> Option<(i64, i64)> {
     let url = match leader.filter(|leader| leader.is_at(rest)) {
         Some(leader) => leader.url.clone(),
+        None if login::current().has_rest_tls() => format!("https://{rest}"),
         None => format!("http://{rest}"),
     };
     let url = url.trim_end_matches('/');

@@ -17,7 +17,7 @@ pub(super) async fn connections(
     timeout: Duration,
 ) -> Option<Vec<Connection>> {
     let base = format!("http://{}/commands", address(host, admin_port));
-    let client = crate::io::http::client(&base, timeout).ok()?;
+    let client = crate::io::http::plain_client(&base, timeout).ok()?;
 
     // If several ZooKeeper servers run on one host, only one of them got the port.
     let configuration = json(&client, &format!("{base}/configuration")).await.ok()?;

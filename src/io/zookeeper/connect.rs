@@ -9,7 +9,9 @@ use crate::cluster::reading::{Connection, Member, MemberState};
 use crate::cluster::zookeeper::servers::Surroundings;
 use crate::cluster::zookeeper::tree::ZnodeTree;
 use crate::io::apply::agreement::agree;
+use crate::io::login;
 use std::pin::pin;
+use std::sync::Arc;
 use std::time::Duration;
 use zookeeper_client::{Client, Error};
 
@@ -234,7 +236,7 @@ pub fn oldest_version(members: &[Member]) -> Option<(u32, u32, u32)> {
 /// needs it for watches, because servers before 3.5 do not know some requests.
 ///
 /// # Errors
-/// Fails if no session can be opened. The client often does not say why.
+/// Fails if no session can be opened, with the cause at the last server.
 pub async fn connect(
     hosts: &[(String, u16)],
     version: Option<(u32, u32, u32)>,
@@ -256,12 +258,27 @@ pub async fn connect(
         connector = connector.with_server_version(major, minor, patch);
     }
 
-    let client = connector.connect(&cluster).await;
+    let login = login::current().zookeeper();
+    for (scheme, value) in &login.authorizations {
+        connector = connector.with_auth(scheme, value.0.as_bytes());
+    }
+    if let Some(sasl) = login.sasl() {
+        connector = connector.with_sasl(sasl);
+    }
+
+    let client = match &login.tls {
+        Some(tls) => {
+            connector
+                .with_tls(Arc::clone(&tls.config))
+                .secure_connect(&cluster)
+                .await
+        }
+        None => connector.connect(&cluster).await,
+    };
     client.map_err(|error| {
-        ZooKeeperFailure::new(
-            format!("cannot open a ZooKeeper session with {cluster}"),
-            &error,
-        )
+        let step = format!("cannot open a ZooKeeper session with {cluster}");
+        let host = hosts.first().map_or("", |(host, _)| host);
+        ZooKeeperFailure::of_session(step, host, &error)
     })
 }
 

@@ -8,10 +8,11 @@ use crate::advice::Advice;
 use crate::cluster::namespaces::namespaces;
 use crate::cluster::place::{ClusterLocation, address};
 use crate::cluster::reading::{Connection, Member, MemberState, has_majority};
-use crate::cluster::zookeeper::servers::Surroundings;
+use crate::cluster::zookeeper::servers::{Surroundings, ZooKeeperUser};
 use crate::cluster::zookeeper::tree::ZnodeTree;
 use crate::error::Error;
 use crate::io::apply::Undone;
+use crate::io::login::{self, LoginFailure};
 use crate::io::{Runtimes, Started, Stopped, is_out_of_time};
 use std::rc::Rc;
 use std::time::{Duration, Instant};
@@ -60,7 +61,7 @@ impl ZooKeeperSession {
     ) -> Result<Self, Error> {
         let SessionOptions { timeout, purpose } = options;
         let members = match asked {
-            Some(members) => require_one_up(place, members, timeout)?,
+            Some(members) => require_one_up(runtimes, place, members, timeout)?,
             None => ask_members(runtimes, place, timeout)?,
         };
         if purpose == Purpose::Change {
@@ -85,6 +86,7 @@ impl ZooKeeperSession {
         options: SessionOptions,
     ) -> Result<(Self, ZnodeTree, Vec<Connection>), Option<Vec<Member>>> {
         let SessionOptions { timeout, purpose } = options;
+        log_in(runtimes, place).map_err(|_| None)?;
         let session_timeout = session_timeout(place);
         let own_place = place.clone();
         let reading = async move {
@@ -279,6 +281,11 @@ impl ZooKeeperSession {
         }
     }
 
+    /// As whom ZooKeeper knows fctl.
+    pub fn user(&self) -> ZooKeeperUser {
+        login::current().zookeeper().user()
+    }
+
     /// Starts to close the session, and does not wait for it: the server has to write to its disk
     /// first.
     pub fn close(&mut self) {
@@ -306,12 +313,76 @@ pub fn ask_members(
     place: &ClusterLocation,
     timeout: Duration,
 ) -> Result<Vec<Member>, Error> {
+    log_in(runtimes, place)?;
+
     // Each server takes up to three steps: name lookup, connection, answer.
     let limit = timeout * 3;
     let members = runtimes
         .run(limit, members::ask_servers(place.members.clone(), timeout))
         .map_err(|stopped| step_error("cannot ask the ZooKeeper servers", stopped, limit))?;
-    require_one_up(place, members, timeout)
+    require_one_up(runtimes, place, members, timeout)
+}
+
+/// Reads the key stores and gets the tickets for all later connections. The KDC has deadlines of
+/// its own, so this is no part of a step.
+fn log_in(runtimes: &Runtimes, place: &ClusterLocation) -> Result<(), Error> {
+    let answers_without_tls =
+        || is_true_of_any(runtimes, &place.members, members::answers_without_tls);
+    let prepared = login::current().prepare_zookeeper(&place.members, answers_without_tls);
+    let step = || {
+        format!(
+            "cannot open a ZooKeeper session with {}",
+            place.quorum_text()
+        )
+    };
+    prepared.map_err(|failure| failure.during(&step()).into())
+}
+
+/// Asks all servers the same question, at the same time.
+fn is_true_of_any<F: Future<Output = bool> + Send + 'static>(
+    runtimes: &Runtimes,
+    servers: &[(String, u16)],
+    question: impl Fn(String, u16) -> F,
+) -> bool {
+    let questions = servers
+        .iter()
+        .map(|(host, port)| question(host.clone(), *port));
+    let answers = runtimes.run(Duration::from_secs(3), futures::future::join_all(questions));
+    answers.is_ok_and(|answers| answers.contains(&true))
+}
+
+/// Fails if the servers run, and only TLS keeps fctl from them.
+fn check_tls(runtimes: &Runtimes, members: &[Member]) -> Result<(), Error> {
+    let mut without_answer = Vec::new();
+    for member in members {
+        let MemberState::Down { step, cause } = &member.state else {
+            continue;
+        };
+        if step == members::TLS_STEP {
+            let server = address(&member.host, member.port);
+            let (reason, help) = cause.rsplit_once("; ").unwrap_or((cause, ""));
+            let failure = LoginFailure::new(reason, help);
+            return Err(failure
+                .during(&format!("cannot connect to ZooKeeper at {server}"))
+                .into());
+        } else if step == "answer" {
+            without_answer.push((member.host.clone(), member.port));
+        }
+    }
+
+    let uses_tls = login::current().zookeeper().tls.is_some();
+    if uses_tls || !is_true_of_any(runtimes, &without_answer, members::speaks_tls) {
+        return Ok(());
+    }
+    let servers: Vec<String> = without_answer
+        .iter()
+        .map(|(host, port)| address(host, *port))
+        .collect();
+    let message = format!(
+        "cannot connect to ZooKeeper at {}: the port requires TLS, and the configuration does not turn it on",
+        servers.join(",")
+    );
+    Err(LoginFailure::new(message, login::TLS_HELP).into())
 }
 
 /// Fails if no majority of the servers answers, or if one of them has lost the others. Such a
@@ -344,6 +415,7 @@ fn check_current(members: &[Member]) -> Result<(), Error> {
 
 /// Returns `members`, or fails if none of them is up.
 fn require_one_up(
+    runtimes: &Runtimes,
     place: &ClusterLocation,
     members: Vec<Member>,
     timeout: Duration,
@@ -351,6 +423,7 @@ fn require_one_up(
     if members.iter().any(Member::is_up) {
         return Ok(members);
     }
+    check_tls(runtimes, &members)?;
 
     Err(Error::Unreachable {
         message: format!(
@@ -389,7 +462,8 @@ fn open_session_with_retries(
     loop {
         let opened = open_session(runtimes, place, purpose, members, time_left);
         time_left = timeout.saturating_sub(start.elapsed() + pause);
-        if opened.is_ok() || time_left.is_zero() || is_out_of_time(pause) {
+        let is_final = matches!(opened, Ok(_) | Err(Error::Login { .. }));
+        if is_final || time_left.is_zero() || is_out_of_time(pause) {
             return opened;
         }
         runtimes.pause(pause);
@@ -411,6 +485,12 @@ fn open_session(
 
     let message = match runtimes.run(timeout, connecting) {
         Ok(Ok(client)) => return Ok(client),
+        Ok(Err(ZooKeeperFailure {
+            step,
+            cause,
+            login_help: Some(help),
+            ..
+        })) => return Err(LoginFailure::new(cause, help).during(&step).into()),
         Ok(Err(failure)) => format!("{}: {}", failure.step, failure.cause),
         Err(stopped) => stopped_text("cannot open a ZooKeeper session", stopped, timeout),
     };

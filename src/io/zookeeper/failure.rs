@@ -1,5 +1,6 @@
 //! Why a request to ZooKeeper failed.
 
+use crate::io::login::{self, LoginFailure};
 use zookeeper_client::Error;
 
 /// Why a request failed.
@@ -11,6 +12,8 @@ pub struct ZooKeeperFailure {
     pub cause: String,
     /// True if the session or the connection was lost. It can help to try again with a new session.
     pub lost: bool,
+    /// What to change if the server does not let fctl log in.
+    pub login_help: Option<String>,
 }
 
 impl ZooKeeperFailure {
@@ -23,6 +26,7 @@ impl ZooKeeperFailure {
             Error::BadArguments(_)
                 | Error::NoAuth
                 | Error::AuthFailed
+                | Error::LoginRequired
                 | Error::Unimplemented
                 | Error::UnmarshalError { .. }
         );
@@ -31,6 +35,31 @@ impl ZooKeeperFailure {
             step,
             cause: error.to_string(),
             lost,
+            login_help: None,
+        }
+    }
+
+    /// Why no session could be opened. `host` is one of the servers.
+    pub(super) fn of_session(step: String, host: &str, error: &Error) -> Self {
+        let login = login::current().zookeeper();
+        let refusal = match error {
+            Error::AuthFailed | Error::LoginRequired => Some(login.refusal(host)),
+            Error::Sasl(cause) => cause.downcast_ref::<LoginFailure>().cloned(),
+            Error::Connect(cause) | Error::Custom(cause) => {
+                let cause = cause.downcast_ref::<std::io::Error>();
+                cause.and_then(|cause| login.tls.as_ref()?.explain(cause))
+            }
+            _ => None,
+        };
+
+        match refusal {
+            Some(LoginFailure { message, help }) => Self {
+                step,
+                cause: message,
+                lost: false,
+                login_help: Some(help),
+            },
+            None => Self::new(step, error),
         }
     }
 }

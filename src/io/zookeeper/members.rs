@@ -1,12 +1,14 @@
 //! Finds out which ZooKeeper servers answer, and for each of the others the step that failed and
 //! its cause.
 //!
-//! The ZooKeeper client reports no causes (only `no available hosts`). So fctl asks all servers
-//! itself first, at the same time.
+//! The ZooKeeper client asks one server after the other, and reports only the last failure. So fctl
+//! asks all servers itself first, at the same time.
 
+use super::stream::{self, Stream};
 use crate::cluster::place::address;
 use crate::cluster::reading::{Connection, Member, MemberState};
 use crate::cluster::zookeeper::znode::parse_session;
+use crate::io::login::{self, ZooKeeperLogin};
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
 use std::net::IpAddr;
@@ -18,6 +20,9 @@ use tokio::time::timeout;
 /// How long the other servers may take after a majority has answered. Without this limit, one
 /// server that hangs would delay everything.
 const GRACE: Duration = Duration::from_secs(1);
+
+/// The step of a server that runs, but makes no TLS connection with fctl.
+pub(super) const TLS_STEP: &str = "tls";
 
 /// Asks every server for its state. Each step (name lookup, connection, answer) takes at most
 /// `step_limit`. A server that has not answered [`GRACE`] after a majority counts as down.
@@ -85,10 +90,7 @@ pub async fn connections_by_server(
     let limit = step_limit.min(GRACE);
 
     let requests = members.into_iter().map(|(host, port)| async move {
-        let request = async {
-            let mut stream = TcpStream::connect((host.as_str(), port)).await?;
-            four_letter_word(&mut stream, b"cons").await
-        };
+        let request = async { four_letter_word(stream::open(&host, port).await?, b"cons").await };
 
         match (timeout(limit, request).await, admin_port) {
             // If `cons` is allowed, the list is never empty: it contains at least the connection of
@@ -142,7 +144,7 @@ pub fn causes_text(members: &[Member]) -> String {
 
 /// Why a server counts as down.
 struct Failure {
-    /// `resolve`, `connect` or `answer`.
+    /// `resolve`, `connect`, `tls` or `answer`.
     step: &'static str,
     cause: String,
 }
@@ -181,7 +183,7 @@ async fn ask_one(host: &str, port: u16, step_limit: Duration) -> Result<MemberSt
     };
 
     let connection = timeout(step_limit, TcpStream::connect(addresses.as_slice())).await;
-    let mut stream = match connection {
+    let connection = match connection {
         Ok(Ok(stream)) => stream,
         Ok(Err(error)) => return Err(Failure::new("connect", error_text(&error))),
         Err(_) => {
@@ -190,9 +192,14 @@ async fn ask_one(host: &str, port: u16, step_limit: Duration) -> Result<MemberSt
         }
     };
 
-    match timeout(step_limit, four_letter_word(&mut stream, b"srvr")).await {
+    let asking = async { four_letter_word(stream::secure(host, connection).await?, b"srvr").await };
+    match timeout(step_limit, asking).await {
         Ok(Ok(answer)) => parse_state(&answer, start),
         Ok(Err(error)) => {
+            let tls = login::current().zookeeper().tls.as_ref();
+            if let Some(failure) = tls.and_then(|tls| tls.explain(&error)) {
+                return Err(Failure::new(TLS_STEP, failure.to_string()));
+            }
             let cause = format!(
                 "connected, but this is not a ZooKeeper server ({})",
                 error_text(&error)
@@ -206,15 +213,44 @@ async fn ask_one(host: &str, port: u16, step_limit: Duration) -> Result<MemberSt
     }
 }
 
+/// True if a server answers `srvr` without TLS.
+pub(super) async fn answers_without_tls(host: String, port: u16) -> bool {
+    let asking = async {
+        let connection = TcpStream::connect((host, port)).await?;
+        four_letter_word(Box::new(connection), b"srvr").await
+    };
+    let answer = timeout(GRACE, asking).await;
+    matches!(answer, Ok(Ok(text)) if parse_state(&text, Instant::now()).is_ok())
+}
+
+/// True if a server shows a certificate when it is asked for TLS.
+pub(super) async fn speaks_tls(host: String, port: u16) -> bool {
+    let asking = async {
+        let connection = TcpStream::connect((host.as_str(), port)).await.ok()?;
+        Some(
+            ZooKeeperLogin::tls_probe()?
+                .is_spoken_by(&host, connection)
+                .await,
+        )
+    };
+    timeout(GRACE * 2, asking).await == Ok(Some(true))
+}
+
 /// Sends a four-letter word and reads the whole answer.
-async fn four_letter_word(stream: &mut TcpStream, word: &[u8; 4]) -> std::io::Result<String> {
-    stream.write_all(word).await?;
+async fn four_letter_word(mut stream: Box<dyn Stream>, word: &[u8; 4]) -> std::io::Result<String> {
+    // With TLS 1.3, a server refuses a client certificate after the handshake. Its reason can still
+    // be read if the request cannot be written any more.
+    let written = stream.write_all(word).await;
 
     // The buffer is large from the start, because a growing one needs eight reads for an answer
     // that comes in one piece.
     let mut bytes = Vec::with_capacity(16 * 1024);
     let mut limited = stream.take(1024 * 1024);
-    limited.read_to_end(&mut bytes).await?;
+    match limited.read_to_end(&mut bytes).await {
+        // Some servers close the connection without ending TLS first.
+        Err(error) if error.kind() == std::io::ErrorKind::UnexpectedEof => {}
+        read => read.and(written)?,
+    }
     Ok(String::from_utf8_lossy(&bytes).into_owned())
 }
 

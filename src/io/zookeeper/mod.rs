@@ -8,6 +8,7 @@ pub mod connect;
 pub mod ensemble;
 mod failure;
 pub mod members;
+pub(crate) mod stream;
 pub mod subtree;
 mod surroundings;
 pub mod watch;

@@ -336,6 +336,7 @@ fn check_size(path: &str, nodes: usize, bytes: usize) -> Result<(), ZooKeeperFai
     };
 
     Err(ZooKeeperFailure {
+        login_help: None,
         step: format!("cannot read {path}"),
         cause,
         // The connection works. Another attempt would find as many nodes.

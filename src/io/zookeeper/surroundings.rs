@@ -48,6 +48,7 @@ pub(super) async fn look_around(
         Err(reason) => (None, Some(reason)),
     };
     let surroundings = Surroundings {
+        denied_user: None,
         servers,
         servers_unknown,
         outside_leader: outside_leader.unwrap_or_default(),

@@ -14,6 +14,7 @@ use crate::flink::options;
 use crate::flink::restart::RestartOptions;
 use crate::io::apply::method::yarn::ApplicationMaster;
 use crate::io::apply::method::{METHODS, SwitchoverMethod, YARN_METHODS};
+use crate::io::apply::yarn_rights::{self, MissingRight};
 use crate::io::facts::{self, Questions, Servers};
 use crate::io::{Runtimes, history};
 use crate::plan::history::{HistoryEvent, HistoryLine};
@@ -78,6 +79,7 @@ impl<'a> Situation<'a> {
         let entry = reading.context.config.get(options::TOLERATE);
         let tolerates = entry.is_some_and(|e| e.text().trim().eq_ignore_ascii_case("true"));
         let (way, unable) = choose_way(args, &reading, host);
+        let unable = unable.or_else(|| missing_right(way, &reading, access));
 
         // Another application may have resumed the jobs of the one that the user named.
         let yarn = reading.live.yarn.as_ref();
@@ -147,6 +149,7 @@ fn choose_way(
     let is_away = room.is_some_and(|room| room.node_state != "RUNNING");
     let way = match args.via {
         Some(way) => way,
+        None if yarn.is_secured && yarn.has_spnego => rest,
         None if yarn.is_secured => cli,
         None if is_away && takes_calls => rpc,
         None => rest,
@@ -154,8 +157,13 @@ fn choose_way(
 
     let unable = match way.method.via {
         "cli" => missing_command(&args.yarn_command, host),
-        _ if yarn.is_secured => Some(
-            "YARN requires Kerberos, which fctl does not support yet: use --via cli".to_owned(),
+        "rpc" if yarn.is_secured => Some(
+            "YARN requires Kerberos, which --via rpc does not support: use --via rest or --via cli"
+                .to_owned(),
+        ),
+        "rest" if yarn.is_secured && !yarn.has_spnego => Some(
+            "YARN requires Kerberos, and its web port accepts no login (SPNEGO): use --via cli"
+                .to_owned(),
         ),
         "rpc" if !takes_calls => {
             Some("no ResourceManager accepts calls of clients: use --via rest".to_owned())
@@ -163,6 +171,34 @@ fn choose_way(
         _ => None,
     };
     (way, unable)
+}
+
+/// Says that the user may not change the application on a YARN with Kerberos; `None` if the user may.
+fn missing_right(
+    way: &SwitchoverMethod,
+    reading: &Reading,
+    access: &ClusterAccess,
+) -> Option<String> {
+    // Without SPNEGO only `--via cli` is left, for which YARN checks the right itself.
+    let yarn = reading.live.yarn.as_ref().filter(|yarn| yarn.has_spnego)?;
+    if !way.method.by_yarn || access.recording.is_some() {
+        return None;
+    }
+
+    let (web, application) = (yarn.active()?.web.clone(), yarn.application.clone()?);
+    let check = yarn_rights::check_may_modify(web, application, access.timeout);
+    let answer = Runtimes::new()
+        .ok()
+        .and_then(|runtimes| runtimes.run(access.timeout * 3, check).ok());
+    let no_answer = || {
+        Err(MissingRight::Unknown(
+            "YARN does not say who may change the application".to_owned(),
+        ))
+    };
+    match answer.unwrap_or_else(no_answer).err()? {
+        MissingRight::Unknown(_) if way.method.via == "cli" => None,
+        MissingRight::Denied(reason) | MissingRight::Unknown(reason) => Some(reason),
+    }
 }
 
 /// Says that the `yarn` command does not exist on this machine; `None` if it does.
@@ -205,6 +241,7 @@ fn application_master(
         rpc: yarn.rpc.clone(),
         user: user.unwrap_or_else(|| "fctl".to_owned()),
         command: args.yarn_command.clone(),
+        is_secured: yarn.is_secured,
     })
 }
 

@@ -107,7 +107,7 @@ fn of_cluster(
     {
         Ok(recovery) => (recovery, None),
         // The directories of the configuration may still be there.
-        Err(error @ Error::Unreachable { .. }) => {
+        Err(error) if error.is_about_service() => {
             (StorageReading::unread((host.now)()), Some(error))
         }
         Err(error) => return Err(error),

@@ -16,7 +16,7 @@ use crate::io::apply::session::news::{
 };
 use crate::io::apply::yarn_rpc::{self, RpcFailure};
 use crate::io::rest::probe;
-use crate::io::{http, yarn};
+use crate::io::{http, login, yarn};
 use crate::plan::switchover::{Method, Port};
 use crate::words::quoted;
 use futures::FutureExt as _;
@@ -52,6 +52,8 @@ pub struct ApplicationMaster {
     pub user: String,
     /// The `yarn` command of this site.
     pub command: String,
+    /// True if YARN requires Kerberos.
+    pub is_secured: bool,
 }
 
 /// How fctl reaches YARN.
@@ -108,7 +110,7 @@ pub(super) static RPC: SwitchoverMethod = SwitchoverMethod {
     step_down: |orders, out| step_down(orders, out, Via::Rpc).boxed(),
 };
 
-/// Runs the `yarn` command, for clusters where YARN requires Kerberos.
+/// Runs the `yarn` command, for clusters with Kerberos whose web port has no SPNEGO.
 pub(super) static CLI: SwitchoverMethod = SwitchoverMethod {
     method: Method {
         via: "cli",
@@ -225,7 +227,9 @@ async fn request_end(
         Via::Cli => run_yarn_command(master, limit).await,
         Via::Rest => match kill_container(master, timeout).await {
             // The REST call may be switched off, or YARN may be older than this call.
-            Err(RpcFailure::Refused(_)) if !master.has_chosen_via && !master.rpc.is_empty() => {
+            Err(RpcFailure::Refused(_))
+                if !master.has_chosen_via && !master.is_secured && !master.rpc.is_empty() =>
+            {
                 call_rpc().await
             }
             result => result,
@@ -246,7 +250,16 @@ async fn application_has_ended(master: &ApplicationMaster, timeout: Duration) ->
 async fn run_yarn_command(master: &ApplicationMaster, limit: Duration) -> Result<(), RpcFailure> {
     let id = quoted(&master.attempt.id);
     let line = format!("{} applicationattempt -fail {id}", master.command);
-    let ended = shell(line, Vec::new(), limit).await;
+
+    // The command acts as the user whose rights fctl has checked. If fctl has no login, the command
+    // finds its own. The directory is private, and is removed with the ticket.
+    let directory = master.is_secured.then(private_directory).flatten();
+    let cache = directory.as_ref().and_then(|directory| {
+        let file = directory.path().join("ticket");
+        login::current().kerberos.export(file.to_str()?).ok()?
+    });
+    let variables = cache.map(|cache| ("KRB5CCNAME".to_owned(), cache));
+    let ended = shell(line, variables.into_iter().collect(), limit).await;
 
     let reason = format!("{}: {}", master.command, ended.words());
     match ended {
@@ -255,6 +268,14 @@ async fn run_yarn_command(master: &ApplicationMaster, limit: Duration) -> Result
         Ended::NotStarted(_) | Ended::Code(Some(127)) => Err(RpcFailure::Refused(reason)),
         Ended::Code(_) | Ended::Late(_) => Err(RpcFailure::Unclear(reason)),
     }
+}
+
+fn private_directory() -> Option<tempfile::TempDir> {
+    let permissions = std::os::unix::fs::PermissionsExt::from_mode(0o700);
+    tempfile::Builder::new()
+        .permissions(permissions)
+        .tempdir()
+        .ok()
 }
 
 /// Lets the NodeManager kill the container of the ApplicationMaster.
@@ -267,19 +288,16 @@ async fn kill_container(master: &ApplicationMaster, timeout: Duration) -> Result
     let refused = |reason: String| Err(RpcFailure::Refused(format!("{web}: {reason}")));
     let unclear = |reason: String| Err(RpcFailure::Unclear(format!("{web}: {reason}")));
 
-    let client =
-        http::client(&url, timeout).map_err(|error| RpcFailure::Refused(error.to_string()))?;
-    match client.post(&url).send().await {
-        Ok(answer) => match answer.status() {
+    let client = http::hadoop_client(&url, timeout).map_err(RpcFailure::Refused)?;
+    match client.exchange(&url, |client, url| client.post(url)).await {
+        Ok((status, _)) => match status {
             status if status.is_success() => Ok(()),
             // A proxy may answer this after it has forwarded the request.
             status if status.is_server_error() => unclear(format!("HTTP {status}")),
             status => refused(format!("HTTP {status}")),
         },
-        Err(error) => match http::Unanswered::from(error) {
-            failure if failure.refused => refused(failure.cause),
-            failure => unclear(failure.cause),
-        },
+        Err(failure) if failure.refused || failure.is_about_login => refused(failure.cause),
+        Err(failure) => unclear(failure.cause),
     }
 }
 

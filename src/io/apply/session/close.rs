@@ -8,14 +8,16 @@
 //!
 //! The library that fctl uses otherwise (`zookeeper_client`) cannot do this: it attaches again by
 //! itself, and cannot be asked whether it still has the session. So this file writes the messages
-//! itself: connect, check and close, and reads their answers.
+//! itself: connect, log in, check and close, and reads their answers.
 
 use crate::cluster::place::address;
+use crate::io::login;
+use crate::io::zookeeper::stream::{self, Stream};
 use std::time::Duration;
 use std::{fmt, io};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
-use tokio::net::TcpStream;
 use tokio::time::timeout;
+use zookeeper_client::SaslSession;
 
 /// The password that each server gives the session with this id: 16 bytes of `java.util.Random(id ^
 /// 0xB3415C00)`.
@@ -54,13 +56,16 @@ pub enum AttachFailure {
     Failed(String),
     /// A ZooKeeper server does not answer in time.
     Hangs(String),
+    /// A ZooKeeper server has handed the session over, and has then refused fctl's login. The owner
+    /// has lost its connection for nothing.
+    Refused(String),
 }
 
 impl fmt::Display for AttachFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Gone => f.write_str("the ZooKeeper session has expired"),
-            Self::Failed(cause) | Self::Hangs(cause) => f.write_str(cause),
+            Self::Failed(cause) | Self::Hangs(cause) | Self::Refused(cause) => f.write_str(cause),
         }
     }
 }
@@ -92,7 +97,7 @@ impl fmt::Display for LostConnection {
 /// owner then finds again.
 #[derive(Debug)]
 pub struct HeldSession {
-    stream: TcpStream,
+    stream: Box<dyn Stream>,
     /// The number of the last request.
     xid: i32,
 }
@@ -108,6 +113,11 @@ const CHECK: [u8; 27] = [
 ];
 /// `ZooDefs.OpCode.closeSession`.
 const CLOSE: i32 = -11;
+/// `ZooDefs.OpCode.sasl`.
+const SASL: i32 = 102;
+/// `ZooDefs.OpCode.auth`, and the number that each such request has.
+const AUTH: i32 = 100;
+const AUTH_XID: i32 = -4;
 const CUT: &str = "the answer is incomplete";
 /// The longest answer that is read, in bytes.
 const MAX_ANSWER: usize = 1 << 16;
@@ -142,6 +152,13 @@ pub async fn take_over(
         match take_over_on(owned, host, *port).await {
             Ok(connection) => held = Some(connection),
             Err(AttachFailure::Gone) => return Err(AttachFailure::Gone),
+            // Only the caller can see whether the leader is still the same, and may try again.
+            Err(AttachFailure::Refused(reason)) => {
+                return Err(AttachFailure::Refused(format!(
+                    "{}: {reason}",
+                    address(host, *port)
+                )));
+            }
             Err(failure) => {
                 if matches!(failure, AttachFailure::Hangs(_)) {
                     hanging.push((host.clone(), *port));
@@ -175,6 +192,9 @@ async fn take_over_on(
         match timeout(owned.step, attach(owned, host, port)).await {
             Ok(Ok(Some(held))) => return Ok(held),
             Ok(Ok(None)) => return Err(AttachFailure::Gone),
+            Ok(Err(error)) if error.kind() == io::ErrorKind::PermissionDenied => {
+                return Err(AttachFailure::Refused(error.to_string()));
+            }
             Ok(Err(error)) => reason = error.to_string(),
             // Another server may answer sooner than this one.
             Err(_) => {
@@ -190,11 +210,14 @@ async fn take_over_on(
 
 /// Connects with the session. Returns `None` if the server does not know the session any more.
 async fn attach(owned: &SessionToTake, host: &str, port: u16) -> io::Result<Option<HeldSession>> {
-    let mut stream = TcpStream::connect((host, port)).await?;
-    stream.set_nodelay(true)?;
+    // Whatever can fail without the server comes before the owner loses its connection.
+    let sasl = login::current().zookeeper().sasl();
+    let sasl = sasl.map(|sasl| sasl.new_session(host)).transpose();
+    let sasl = sasl.map_err(io::Error::other)?;
+    let mut stream = stream::open(host, port).await?;
 
-    send(&mut stream, &connect_request(owned)).await?;
-    let answer = receive(&mut stream).await?;
+    send(&mut *stream, &connect_request(owned)).await?;
+    let answer = receive(&mut *stream).await?;
 
     // The answer: protocol version, timeout, session id. The timeout and the id are 0 if the
     // session has expired, or if the password is wrong.
@@ -206,7 +229,18 @@ async fn attach(owned: &SessionToTake, host: &str, port: u16) -> io::Result<Opti
         return Err(io::Error::new(io::ErrorKind::InvalidData, CUT));
     };
     let is_accepted = timeout_ms > 0 && i64::from_be_bytes(session) == owned.session;
-    Ok(is_accepted.then_some(HeldSession { stream, xid: 0 }))
+    if !is_accepted {
+        return Ok(None);
+    }
+
+    let mut held = HeldSession { stream, xid: 0 };
+    held.log_in(sasl).await.map_err(|error| {
+        io::Error::new(
+            io::ErrorKind::PermissionDenied,
+            format!("the login failed: {error}"),
+        )
+    })?;
+    Ok(Some(held))
 }
 
 fn connect_request(owned: &SessionToTake) -> Vec<u8> {
@@ -228,6 +262,33 @@ fn connect_request(owned: &SessionToTake) -> Vec<u8> {
 }
 
 impl HeldSession {
+    /// Logs in as every other connection of fctl does. A server that requires a login does not
+    /// close a session without one.
+    async fn log_in(&mut self, sasl: Option<Box<dyn SaslSession>>) -> io::Result<()> {
+        if let Some(mut sasl) = sasl {
+            let mut next_token = Some(sasl.initial().to_vec());
+            while let Some(token) = next_token {
+                let answer = self.ask(SASL, &with_length(&token)).await?;
+                let challenge = accepted(&answer)?.get(4..).unwrap_or_default();
+                next_token = match challenge {
+                    [] => None,
+                    _ => sasl.step(challenge).map_err(io::Error::other)?,
+                };
+            }
+        }
+
+        for (scheme, value) in &login::current().zookeeper().authorizations {
+            let unused_type = vec![0; 4];
+            let body = [
+                unused_type,
+                with_length(scheme.as_bytes()),
+                with_length(value.0.as_bytes()),
+            ];
+            accepted(&self.ask_as(AUTH_XID, AUTH, &body.concat()).await?)?;
+        }
+        Ok(())
+    }
+
     /// Fails if another client has taken the session since, as the owner does with its next
     /// connection.
     ///
@@ -279,14 +340,19 @@ impl HeldSession {
     /// code, and the result.
     async fn ask(&mut self, kind: i32, body: &[u8]) -> io::Result<Vec<u8>> {
         self.xid += 1;
-        let mut request = self.xid.to_be_bytes().to_vec();
+        self.ask_as(self.xid, kind, body).await
+    }
+
+    /// As [`Self::ask`], with a given number of the request.
+    async fn ask_as(&mut self, xid: i32, kind: i32, body: &[u8]) -> io::Result<Vec<u8>> {
+        let mut request = xid.to_be_bytes().to_vec();
         request.extend(kind.to_be_bytes());
         request.extend(body);
-        send(&mut self.stream, &request).await?;
+        send(&mut *self.stream, &request).await?;
 
         loop {
-            let answer = receive(&mut self.stream).await?;
-            if answer.get(..4).and_then(read_i32) == Some(self.xid) {
+            let answer = receive(&mut *self.stream).await?;
+            if answer.get(..4).and_then(read_i32) == Some(xid) {
                 return Ok(answer);
             }
         }
@@ -307,14 +373,26 @@ fn read_i32(bytes: &[u8]) -> Option<i32> {
 }
 
 /// Sends a message, after its length in four bytes.
-async fn send(stream: &mut TcpStream, body: &[u8]) -> io::Result<()> {
-    let length = i32::try_from(body.len()).unwrap_or(i32::MAX);
-    let mut frame = length.to_be_bytes().to_vec();
-    frame.extend(body);
-    stream.write_all(&frame).await
+async fn send(stream: &mut dyn Stream, body: &[u8]) -> io::Result<()> {
+    stream.write_all(&with_length(body)).await?;
+    stream.flush().await
 }
 
-async fn receive(stream: &mut TcpStream) -> io::Result<Vec<u8>> {
+fn with_length(bytes: &[u8]) -> Vec<u8> {
+    let length = i32::try_from(bytes.len()).unwrap_or(i32::MAX);
+    [&length.to_be_bytes(), bytes].concat()
+}
+
+/// The result in an answer. Fails if the answer is an error.
+fn accepted(answer: &[u8]) -> io::Result<&[u8]> {
+    match answer.get(12..16).and_then(read_i32) {
+        Some(0) => Ok(&answer[16..]),
+        Some(code) => Err(io::Error::other(format!("ZooKeeper error {code}"))),
+        None => Err(io::Error::other(CUT)),
+    }
+}
+
+async fn receive(stream: &mut dyn Stream) -> io::Result<Vec<u8>> {
     let mut length_bytes = [0; 4];
     stream.read_exact(&mut length_bytes).await?;
     let length = usize::try_from(u32::from_be_bytes(length_bytes)).unwrap_or(usize::MAX);

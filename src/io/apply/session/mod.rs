@@ -11,7 +11,9 @@ mod queues;
 mod signs;
 mod step_down;
 
+use crate::cluster::reading::Member;
 use crate::cluster::zookeeper::znode::session_text;
+use crate::io::login;
 use crate::io::now_ms;
 use crate::io::rest::lost_leadership::LeadershipWatch;
 use crate::io::zookeeper::connect::{self, Purpose};
@@ -48,7 +50,11 @@ pub async fn end_session(
     stop: &Arc<AtomicBool>,
     out: &Sender<(i64, SwitchoverStep)>,
 ) -> StepDown {
-    let reader = match connect_reader(old).await {
+    let connecting = async {
+        check_logins(old).await?;
+        connect_reader(old).await
+    };
+    let reader = match connecting.await {
         Ok(reader) => reader,
         Err(reason) => return StepDown::Unchanged(Cause::Other(reason)),
     };
@@ -61,8 +67,29 @@ pub async fn end_session(
 
 /// Opens a ZooKeeper session of fctl's own, to read the queues with.
 async fn connect_reader(old: &OldLeader) -> Result<Client, String> {
-    let (servers, chroot) = (&old.members, &old.chroot);
-    let connecting = connect::connect_to(servers, chroot, old.session_timeout, Purpose::Change);
+    connect_with(old, &old.members).await
+}
+
+/// Fails if one of the running servers does not let fctl log in. A server hands a session over
+/// before it checks the login, so the leader would step down for nothing.
+async fn check_logins(old: &OldLeader) -> Result<(), String> {
+    if !login::current().zookeeper().has_credentials() {
+        return Ok(());
+    }
+    let running = old.members.iter().filter(|server| server.is_up());
+    let checks = running.map(|server| async {
+        connect::close(connect_with(old, std::slice::from_ref(server)).await?).await;
+        Ok(())
+    });
+    futures::future::join_all(checks)
+        .await
+        .into_iter()
+        .collect()
+}
+
+async fn connect_with(old: &OldLeader, servers: &[Member]) -> Result<Client, String> {
+    let (chroot, timeout) = (&old.chroot, old.session_timeout);
+    let connecting = connect::connect_to(servers, chroot, timeout, Purpose::Change);
     match tokio::time::timeout(old.step, connecting).await {
         Ok(Ok(reader)) => Ok(reader),
         Ok(Err(failure)) => Err(format!("{}: {}", failure.step, failure.cause)),
