@@ -55,8 +55,8 @@ pub(super) fn soften_others(subject: &Subject<'_>, diagnostics: &mut [Diagnostic
 fn file_text(subject: &Subject<'_>) -> String {
     let object = subject.target.object.as_deref();
     match object.filter(|_| subject.is_embedded) {
-        Some(object) => format!("the file in {}", object.title()),
-        None => "this file".to_owned(),
+        Some(object) if object.name.is_some() => format!("the file in {}", object.title()),
+        _ => "this file".to_owned(),
     }
 }
 

@@ -8,6 +8,7 @@ use crate::config::Entry;
 use crate::config::masters::is_loopback;
 use crate::flink::ha::HaMode;
 use crate::flink::quorum::{self, Harm};
+use crate::flink::target::Deployment;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -19,6 +20,7 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 How many ZooKeeper servers the quorum string lists, and whether it lists `localhost` although there are several
 JobManager hosts. If a `zoo.cfg` beside the file lists the same servers, its voting servers count, without observers.
+The name of a Kubernetes Service is not reported, because several servers can be behind it.
 
 ## Why it matters
 If the only ZooKeeper server is lost, no failover is possible, and with the default
@@ -96,7 +98,7 @@ fn report_count(
     });
 
     // The name of a service says nothing about how many servers are behind it.
-    let names_one = servers.len() == 1 && !is_service(servers[0].0);
+    let names_one = matches!(servers, [(host, _)] if !is_service(host) && !is_kubernetes_service(subject, host));
     if names_one && voters > 1 {
         findings
             .value(Severity::Warning, entry, format!("the quorum string lists only one of {voters} ZooKeeper servers: while it is down, no JobManager can start"))
@@ -118,4 +120,12 @@ fn report_count(
             )
             .help("use an odd number of voting ZooKeeper servers");
     }
+}
+
+/// True for a short name such as `orders-zookeeper`, which a pod resolves as a Service. A name that ends
+/// with a number usually stands for one server.
+fn is_kubernetes_service(subject: &Subject<'_>, host: &str) -> bool {
+    let is_short_name = !host.contains(['.', ':']) && !is_loopback(host);
+    let has_number = host.ends_with(|c: char| c.is_ascii_digit());
+    subject.target.deployment == Deployment::Kubernetes && is_short_name && !has_number
 }

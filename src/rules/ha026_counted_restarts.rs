@@ -11,7 +11,8 @@ pub(super) static RULE: Rule = Rule {
     summary: "The JobManager runs in a Kubernetes `Job` without `backoffLimit`: the sixth restart ends it for good",
     explain: "\
 ## What it checks
-Whether a Kubernetes `Job` that starts a JobManager has a `backoffLimit`.
+Whether a Kubernetes `Job` that starts a JobManager has a `backoffLimit`. This is only an info if the file shows that the
+JobManager has neither high availability nor checkpoints: each restart then loses the state anyway.
 
 ## Why it matters
 The default is 6. Kubernetes counts the restarts of the container for as long as its pod exists, also if months are
@@ -41,13 +42,19 @@ All. Compared with the job controller of Kubernetes (`pastBackoffLimitOnFailure`
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
-        if fault.kind != FaultKind::CountedRestarts {
+        let FaultKind::CountedRestarts { keeps_no_state } = fault.kind else {
             continue;
-        }
+        };
+        let severity = if keeps_no_state {
+            Severity::Info
+        } else {
+            Severity::Warning
+        };
+
         let others = fault.other_places.iter().copied();
         findings
             .at(
-                Severity::Warning,
+                severity,
                 fault.place,
                 "Kubernetes ends this Job for good when the JobManager has failed six times, also with high availability",
             )

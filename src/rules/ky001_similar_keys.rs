@@ -6,6 +6,7 @@ use super::{Findings, Subject};
 use crate::config::{Entry, Span};
 use crate::flink::catalogue::SimilarKey;
 use crate::flink::options;
+use crate::flink::target::Deployment;
 use crate::report::Severity;
 use crate::words::counted;
 use std::collections::BTreeSet;
@@ -75,6 +76,12 @@ fn severity(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey) -> Severi
     // Without this option, the process listens on all addresses.
     let is_any_address = similar.key.contains("bind-") && entry.text() == "0.0.0.0";
     if similar.key == REPORTERS || is_same_value || is_set_variable || is_any_address {
+        return Severity::Info;
+    }
+
+    // Without the option, the TaskManager takes a free port. Pods call each other there without a Service.
+    let is_on_kubernetes = subject.target.deployment == Deployment::Kubernetes;
+    if similar.key == "taskmanager.data.port" && is_on_kubernetes {
         return Severity::Info;
     }
 

@@ -26,7 +26,8 @@ a prefix of Flink but without a similar option are reported together, in one fin
 like an option of high availability or restarts, because a plug-in or a fork of Flink may read them.
 `query.server.port` is not reported, because Flink's own Docker images write it.
 
-It is info, too, if nothing is lost: the right option has the same value, or the value is what Flink does anyway.
+It is info, too, if nothing is lost: the right option has the same value, or the value is what Flink does anyway. On
+Kubernetes, the same holds for a misspelled `taskmanager.data.port`: pods also reach each other at a random port.
 
 ## Why it matters
 Flink gives no warning about an unknown option. After a typing error, it uses the default.

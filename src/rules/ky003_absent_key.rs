@@ -18,8 +18,8 @@ Options that other Flink versions have, but this one does not have. This is an e
 and restarts that have another name here, otherwise a warning.
 
 Also options that were removed before 1.12. Flink up to 1.20 still names them in constants, but does not read them.
-They are info if the value is `false`, because then nothing is missing. If the options show that the file is for Flink 1.4
-or older, fctl says only that, and does not check the others.
+They are info if the value is `false`, because then nothing is missing. If a file has only old names for
+the web port and the memory sizes, fctl says that it seems to be for a version before 1.12, and does not check the others.
 
 ## Why it matters
 Flink gives no warning about an unknown option. After an upgrade, such an option has no effect any more, and Flink uses
@@ -46,7 +46,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .entry(
                 Severity::Info,
                 entry,
-                "this file is for Flink 1.4 or older: fctl does not know the options of these versions",
+                "this file seems to be for a Flink version before 1.12: fctl does not know the options of these versions",
             )
             .help("if a later version reads the file, name it with --flink-version");
         return;

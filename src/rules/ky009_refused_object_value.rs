@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     summary: "The Kubernetes API server or the operator refuses a value of a FlinkDeployment or another object",
     explain: "\
 ## What it checks
-`kind`, and `flinkVersion`, `mode`, `job.upgradeMode` and `job.state` in the `spec` of a FlinkDeployment,
+`apiVersion`, `kind`, and `flinkVersion`, `mode`, `job.upgradeMode` and `job.state` in the `spec` of a FlinkDeployment,
 FlinkSessionJob or FlinkBlueGreenDeployment. `spec.flinkConfiguration` must be a map, not one text. A memory size must be
 a whole number: `1536m`, not `1.5Gi`.
 

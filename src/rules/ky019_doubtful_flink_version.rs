@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{ImageVersion, Object, PlacedText};
-use crate::config::{Entry, Span};
+use crate::config::{Entry, Span, value};
 use crate::flink::Version;
 use crate::flink::image_release::named_version;
 use crate::flink::version::NamedVersion;
@@ -17,7 +17,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 In a FlinkDeployment, `flinkVersion` must be the version of the image. This is checked for the images of the Flink project:
 the tag of another image can be a version of its own. Without a version, as in `flink:latest`, such an image is the newest
-Flink. Operators from 1.7 on refuse `v1_13` and `v1_14`.
+Flink. Operators from 1.7 on refuse `v1_13` and `v1_14`. That is only an info if the image has this version, too, or if a
+script or README around the file installs an older operator.
 
 fctl knows Flink 1.12 and later. For an older version, it makes only those checks that are right for all versions. It also
 reports memory sizes that the old version does not read: `jobmanager.memory.process.size` came with Flink 1.11, and
@@ -92,7 +93,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let object = subject.flink_deployment();
     // Amazon's operator has versions of its own.
     if let Some(object) = object.filter(|object| !object.is_of_emr) {
-        check_declared_version(object, findings);
+        check_declared_version(subject, object, findings);
     }
 }
 
@@ -133,17 +134,32 @@ fn check_size(
         entry.key
     );
     let has_units = NamedVersion::read("1.5").is_some_and(|first| version >= first);
+    let heap_mb = fitting_heap_mb(entry);
     let setting = if has_units {
-        format!("{}: 1024m", old_options[0])
+        format!("{}: {heap_mb}m", old_options[0])
     } else {
-        format!("{}: 1024", old_options[1])
+        format!("{}: {heap_mb}", old_options[1])
     };
     findings
         .entry(Severity::Warning, entry, message)
         .help(format!("set `{setting}`, or use a newer Flink version"));
 }
 
-fn check_declared_version(object: &Object, findings: &mut Findings<'_>) {
+/// A heap that fits into the size that the author wanted. Of a whole process, a quarter stays for the JVM.
+fn fitting_heap_mb(size: &Entry) -> i64 {
+    /// The default of the old options, for a size that fctl cannot read.
+    const DEFAULT_MB: i64 = 1024;
+
+    let size_mb = value::parse_memory(&size.text()).map_or(0, |bytes| bytes >> 20);
+    let heap_mb = if size.key.ends_with("process.size") {
+        size_mb / 4 * 3
+    } else {
+        size_mb
+    };
+    if heap_mb > 0 { heap_mb } else { DEFAULT_MB }
+}
+
+fn check_declared_version(subject: &Subject<'_>, object: &Object, findings: &mut Findings<'_>) {
     let Some(word) = &object.flink_version else {
         return;
     };
@@ -166,7 +182,8 @@ fn check_declared_version(object: &Object, findings: &mut Findings<'_>) {
             report_mismatch(image, version, word, declared, findings);
         }
     } else if REFUSED_WORDS.contains(&word.text.as_str()) {
-        report_refused_version(&word.text, word.span, image_version.is_some(), findings);
+        let is_intended = image_version.is_some() || subject.target.started.has_old_operator;
+        report_refused_version(&word.text, word.span, is_intended, findings);
     }
 }
 
@@ -249,14 +266,9 @@ fn mismatch(declared: NamedVersion, image: NamedVersion) -> (Severity, &'static 
     }
 }
 
-/// `is_version_of_image` is true if the image has this old version, too.
-fn report_refused_version(
-    word: &str,
-    place: Span,
-    is_version_of_image: bool,
-    findings: &mut Findings<'_>,
-) {
-    let (severity, help) = if is_version_of_image {
+/// `is_intended` is true if the image has this old version, too, or if the operator is an old one.
+fn report_refused_version(word: &str, place: Span, is_intended: bool, findings: &mut Findings<'_>) {
+    let (severity, help) = if is_intended {
         (
             Severity::Info,
             "before you upgrade the operator, upgrade Flink to 1.15 or later",

@@ -15,6 +15,8 @@ Whether JobManager or TaskManager listen on a loopback address, or announce one,
 beside the file name different hosts, or although they run in different containers. Flink's own configuration files do
 this from 1.15 on. `jobmanager.rpc.address` is only checked if high availability is off.
 
+In a ConfigMap whose pods fctl does not see, `taskmanager.host: 0.0.0.0` is a warning.
+
 ## Why it matters
 TaskManagers on other hosts cannot register: the cluster starts, but has no slots. If `rest.address` or
 `rest.bind-address` is a loopback address, clients and web browsers on other hosts cannot connect.
@@ -76,6 +78,8 @@ const OPTIONS: [(&str, &str, Severity); 6] = [
 ];
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    check_config_map(subject, findings);
+
     let host_count = count_hosts(subject);
     let has_ha = subject.settings.ha.mode.value.is_active();
 
@@ -109,11 +113,38 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 }
 
+/// Reports `taskmanager.host: 0.0.0.0` in a ConfigMap whose pods are not known.
+fn check_config_map(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let target = subject.target;
+    let is_config_map = target
+        .object
+        .as_ref()
+        .is_some_and(|object| object.kind == "ConfigMap");
+    // If Flink itself starts the pods, it can change the option.
+    let may_be_native = subject
+        .config
+        .effective()
+        .any(|entry| entry.key.starts_with("kubernetes."));
+    if !is_config_map || may_be_native || !target.started.processes.is_empty() {
+        return;
+    }
+
+    let entry = subject.config.get("taskmanager.host");
+    if let Some(entry) = entry.filter(|entry| ANY_ADDRESS.contains(&entry.text().trim())) {
+        findings
+            .value(Severity::Warning, entry, "each TaskManager announces this address: a JobManager in another pod cannot reach it")
+            .help("remove it: each process then finds its own address");
+    }
+}
+
+/// Addresses at which a process listens on all interfaces.
+const ANY_ADDRESS: [&str; 3] = ["0.0.0.0", "::", "[::]"];
+
 /// True if a process that connects to this address reaches its own host. A process can listen on
 /// 0.0.0.0, but not be reached there.
 fn leads_to_own_host(key: &str, address: &str) -> bool {
     let is_for_others = [RPC_ADDRESS, "taskmanager.host"].contains(&key);
-    is_loopback(address) || is_for_others && ["0.0.0.0", "::", "[::]"].contains(&address)
+    is_loopback(address) || is_for_others && ANY_ADDRESS.contains(&address)
 }
 
 /// True if a container reads the option, and other processes of Flink are not in its network.

@@ -120,6 +120,7 @@ mod ma018_missing_service;
 mod ma019_closed_probe_port;
 mod ma020_refused_compose_file;
 mod ma021_removed_api_version;
+mod ma022_no_task_manager;
 mod merged_findings;
 mod misread;
 mod nearest;
@@ -330,6 +331,7 @@ pub static RULES: &[&Rule] = &[
     &ma019_closed_probe_port::RULE,
     &ma020_refused_compose_file::RULE,
     &ma021_removed_api_version::RULE,
+    &ma022_no_task_manager::RULE,
     &rs001_disabled_restart::RULE,
     &rs002_implicit_strategy::RULE,
     &rs003_no_default_restart::RULE,

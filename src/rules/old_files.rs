@@ -1,13 +1,13 @@
-//! Recognises configurations for Flink 1.4 and older, whose options fctl does not know.
+//! Recognises configurations for Flink versions before 1.12, whose options fctl does not know.
 
 use super::Subject;
 use crate::config::Entry;
 use crate::report::Diagnostic;
 
-/// The option that shows that the file is for Flink 1.4 or older. `None` for other files.
+/// The option that suggests that the file is for a version before 1.12. `None` for other files.
 ///
-/// Flink's own file had these two options together up to 1.4. Nobody starts a later version with it:
-/// since 1.5 the port has another name, and since 1.10 a process needs a total size.
+/// Flink's own file had these two options together up to 1.4. Later versions still read them as old
+/// names, so they do not prove one version: vendors kept them in their files for 1.7.
 pub(super) fn find_old_option<'a>(subject: &Subject<'a>) -> Option<&'a Entry> {
     let config = subject.config;
     let is_set = |keys: &[&str]| keys.iter().any(|key| config.get(key).is_some());

@@ -5,7 +5,7 @@ use super::{Check, Findings, Rule, Subject};
 use crate::flink::convert;
 use crate::flink::ha::HaMode;
 use crate::flink::options::YARN_ATTEMPTS;
-use crate::flink::target::Deployment;
+use crate::flink::target::{Deployment, FactSource};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -15,7 +15,8 @@ pub(super) static RULE: Rule = Rule {
     summary: "YARN starts the JobManager again, but without high availability the new one knows no jobs",
     explain: "\
 ## What it checks
-`yarn.application-attempts` should not be above 1 without high availability. 0 stands for YARN's own default, 2.
+`yarn.application-attempts` should not be above 1 without high availability. 0 stands for YARN's own default, 2. The
+rule is silent if a compose file starts JobManager or TaskManagers with the file.
 
 ## Why it matters
 The next application attempt starts empty. In a session cluster, the jobs are lost. An application starts from the
@@ -37,6 +38,14 @@ All.",
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let has_ha = subject.settings.ha.mode.value.is_active();
     if has_ha || subject.target.deployment != Deployment::Yarn {
+        return;
+    }
+
+    // A left-over option of YARN does not make a cluster in containers one on YARN.
+    let target = subject.target;
+    let is_yarn_chosen =
+        target.deployment_how == FactSource::Given || subject.has_execution_target();
+    if !target.started.processes.is_empty() && !is_yarn_chosen {
         return;
     }
 

@@ -32,11 +32,13 @@ fn version(directory: &Path, args: &[&str]) -> String {
     format!("{version})")
 }
 
-/// The messages of the errors and warnings, each with its rule and file.
+/// The messages of the errors and warnings, each with its rule and file. MA022 is left out, because most
+/// compose files of these tests have only a JobManager.
 pub(crate) fn problems(run: &Run) -> Vec<String> {
     let report = run.json();
     let findings = report["diagnostics"].as_array().expect("a list").iter();
-    let serious = findings.filter(|finding| finding["severity"] != "info");
+    let serious =
+        findings.filter(|finding| finding["severity"] != "info" && finding["rule"] != "MA022");
     let text = |finding: &serde_json::Value| {
         let path = finding["location"]["path"].as_str().unwrap_or("");
         let rule = finding["rule"].as_str().unwrap_or("");
@@ -229,7 +231,9 @@ fn a_directory_with_both_files() {
         ("flink:1.20", "flink-conf.yaml"),
         ("flink:2.1", "config.yaml"),
     ] {
-        let compose = compose(image, "    volumes: ['./conf:/opt/flink/conf']\n");
+        // With this port, the compose file has no finding: TaskManagers can run on other hosts.
+        let rest = "    volumes: ['./conf:/opt/flink/conf']\n    ports: ['6123:6123']\n";
+        let compose = compose(image, rest);
         let directory = repository(&[
             ("conf/flink-conf.yaml", OPTIONS),
             ("conf/config.yaml", "parallelism:\n  default: 2\n"),

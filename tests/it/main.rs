@@ -7,6 +7,8 @@ mod bad_input;
 mod broken_lines;
 mod catalogue;
 mod changes;
+mod chart_templates;
+mod circumstances;
 mod clean;
 mod cli;
 mod cluster;

@@ -4,6 +4,8 @@ use super::assessed::LoadedConfig;
 use super::file_text::{FileText, LoadedConfigs};
 use super::values_file::ValuesFile;
 use crate::config::helm::chart::{ChartTemplates, UnreadValues};
+use crate::config::helm::template_lines::MOST_TEMPLATE_BYTES;
+use crate::config::manifest::{self, EmbeddedConfig};
 use crate::config::yaml::document::{Document, documents, documents_in};
 use crate::config::{Source, Span, decode};
 use crate::flink::target::Completeness;
@@ -60,6 +62,15 @@ fn has_dependencies(description: &str) -> bool {
 /// `None` if one of the templates cannot be read.
 fn read_templates(directory: &Path, bounds: &Bounds) -> Option<ChartTemplates> {
     let mut templates = ChartTemplates::default();
+    for text in read_template_texts(directory, bounds)? {
+        templates.add(&text);
+    }
+    Some(templates)
+}
+
+/// The texts of all files below a directory. `None` if one of them cannot be read.
+fn read_template_texts(directory: &Path, bounds: &Bounds) -> Option<Vec<String>> {
+    let mut texts = Vec::new();
     let mut directories = vec![directory.to_path_buf()];
     let mut count = 0;
     while let Some(directory) = directories.pop() {
@@ -74,11 +85,46 @@ fn read_templates(directory: &Path, bounds: &Bounds) -> Option<ChartTemplates> {
                 directories.push(path);
             } else {
                 let bytes = io::read_file(&path).ok()?;
-                templates.add(&decode::decode_text(&bytes).text);
+                texts.push(decode::decode_text(&bytes).text.into_owned());
             }
         }
     }
-    Some(templates)
+    Some(texts)
+}
+
+/// The options of a `flink-conf.yaml` in a template that are known from the default values of its chart.
+/// `None` for a file that is no template of a chart.
+pub(super) fn known_template_options(text: &FileText<'_>, content: &str) -> Option<EmbeddedConfig> {
+    if !manifest::has_templated_file(content) {
+        return None;
+    }
+    let bounds = &text.file.bounds;
+    let path = bounds.real_path(text.path.as_deref()?)?;
+    let templates = path
+        .ancestors()
+        .find(|level| level.ends_with("templates"))?;
+    let chart = templates.parent()?;
+    bounds.read_beside(&chart.join("Chart.yaml"))?.ok()?;
+
+    // The chart around this one can replace each value.
+    let is_subchart = chart
+        .ancestors()
+        .nth(2)
+        .is_some_and(|outer| outer.join("Chart.yaml").exists());
+    let values = bounds
+        .read_beside(&chart.join("values.yaml"))
+        .and_then(Result::ok);
+    let values = values
+        .filter(|bytes| !is_subchart && bytes.len() <= MOST_TEMPLATE_BYTES)
+        .unwrap_or_default();
+    let values = decode::decode_text(&values).text;
+    let document = documents(&values).find_map(|(_, document)| document.ok());
+    let root = document.as_ref().and_then(Document::root);
+
+    let mut inner = manifest::known_options(content, root)?;
+    let texts = read_template_texts(templates, bounds);
+    inner.image = texts.and_then(|texts| manifest::chart_image(&texts, root));
+    Some(inner)
 }
 
 /// Notes which configurations in a file with values are read by no template of the chart beside it.

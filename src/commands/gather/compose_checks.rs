@@ -2,7 +2,7 @@
 
 use super::containers::read_text;
 use super::file_text::FileText;
-use super::files_around::{any_file_around, is_created_by_docker};
+use super::files_around::{any_file_around, is_created_by_docker, is_script};
 use super::readers::find_service;
 use crate::config::manifest::{ContainerFault, EmbeddedConfig, FaultKind, Form, Manifest, Refusal};
 use crate::io::{Bounds, ConfigFile};
@@ -31,6 +31,9 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         } => path
             .as_deref()
             .is_some_and(|path| is_created_by_docker(path, volume, bounds)),
+        FaultKind::NoTaskManager => path
+            .as_deref()
+            .is_some_and(|path| !may_get_task_manager(path, bounds)),
         _ => true,
     };
 
@@ -85,7 +88,46 @@ fn replaced_script(file: &ConfigFile, inner: &EmbeddedConfig) -> Option<Containe
 }
 
 fn is_empty(inner: &EmbeddedConfig) -> bool {
-    inner.text.is_empty() && inner.config.entries.is_empty() && inner.config.notes.is_empty()
+    let config = &inner.config;
+    inner.form == Form::Map && config.entries.is_empty() && config.notes.is_empty()
+}
+
+/// True if a TaskManager can join the JobManager of a compose file, although fctl found none in it.
+fn may_get_task_manager(path: &Path, bounds: &Bounds) -> bool {
+    /// Words of a file that is merged with others, or whose JobManager other hosts can reach.
+    const OPEN_WORDS: [&str; 8] = [
+        "include:",
+        "extends:",
+        "6123:",
+        ":6123",
+        "network_mode",
+        "external",
+        "high-availability",
+        "kubernetes.",
+    ];
+
+    let is_open = |text: String| OPEN_WORDS.iter().any(|word| text.contains(word));
+    let can_start_it = |other: &Path| is_yaml(other) || is_script(other);
+    read_text(path).is_none_or(is_open)
+        || any_file_around(path, bounds, can_start_it, mentions_task_manager)
+}
+
+/// True for `taskmanager`, `task-manager` and `taskmanager.sh`, but not for options and comments.
+fn mentions_task_manager(text: &str) -> bool {
+    let mut lines = text
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'));
+    lines.any(|line| {
+        let letters = line.to_ascii_lowercase().replace(['-', '_'], "");
+        let mut rests = letters.split("taskmanager").skip(1);
+        rests
+            .any(|rest| !rest.starts_with('.') || rest.starts_with(".sh") || rest.starts_with(".y"))
+    })
+}
+
+fn is_yaml(path: &Path) -> bool {
+    let extension = path.extension().unwrap_or_default();
+    extension == "yml" || extension == "yaml"
 }
 
 /// True if a directory beside a compose file does not exist, although the whole repository is there. A
@@ -139,9 +181,6 @@ fn is_defined_elsewhere(path: &Path, name: &str, bounds: &Bounds) -> bool {
                 .is_some_and(|rest| rest.trim_start_matches(['"', '\'']).starts_with(':'))
         })
     };
-    let is_other_yaml = |other: &Path| {
-        let extension = other.extension().unwrap_or_default();
-        other != path && (extension == "yml" || extension == "yaml")
-    };
+    let is_other_yaml = |other: &Path| other != path && is_yaml(other);
     file_name.contains("override") || any_file_around(path, bounds, is_other_yaml, defines_name)
 }

@@ -1,6 +1,7 @@
 //! The containers that the compose files and Dockerfiles in a directory describe, and the
 //! configuration files that these containers get from the host.
 
+use super::directory_names::{DirectoryNames, is_dockerfile_name};
 use crate::config::decode;
 use crate::config::dockerfile::{self, BuiltImage, GivenFile};
 use crate::config::manifest::{
@@ -15,9 +16,6 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Component, Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
-
-/// At most this many compose files, and as many Dockerfiles, are read in one directory.
-const MOST_FILES: usize = 20;
 
 /// Larger files were not written by people.
 const MOST_BYTES: u64 = 512 * 1024;
@@ -97,8 +95,9 @@ pub(super) struct MountedFile {
 #[derive(Debug, Default)]
 pub(super) struct DirectoryContainers {
     pub(super) containers: Vec<Rc<DescribedContainer>>,
-    /// For each file of the host, the containers that get it.
-    by_file: HashMap<PathBuf, Vec<usize>>,
+    /// For each file of the host, the containers that get it. They include those of a compose file in
+    /// `docker` or a similar directory below this one, if the file is outside of that directory.
+    by_file: HashMap<PathBuf, Vec<Rc<DescribedContainer>>>,
     /// True for the root of a repository.
     is_repository: bool,
     /// True for a directory in which everybody may write.
@@ -110,9 +109,8 @@ impl DirectoryContainers {
     pub(super) fn with_file(&self, file: &Path) -> impl Iterator<Item = &Rc<DescribedContainer>> {
         // The hash of a path takes long.
         let by_file = Some(&self.by_file).filter(|by_file| !by_file.is_empty());
-        let indexes = by_file.and_then(|by_file| by_file.get(file));
-        let indexes = indexes.into_iter().flatten();
-        indexes.map(|index| &self.containers[*index])
+        let containers = by_file.and_then(|by_file| by_file.get(file));
+        containers.into_iter().flatten()
     }
 }
 
@@ -178,38 +176,30 @@ fn read_levels(directory: &Path, bounds: &Bounds) -> Vec<Rc<DirectoryContainers>
 }
 
 fn read_directory(directory: &Path, bounds: &Bounds) -> DirectoryContainers {
-    let entries = std::fs::read_dir(directory).into_iter().flatten().flatten();
-    let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
-    let (mut compose_files, mut dockerfiles) = (Vec::new(), Vec::new());
-    for name in names {
-        if is_compose_name(&name) {
-            compose_files.push(name);
-        } else if is_dockerfile_name(&name) {
-            dockerfiles.push(name);
-        }
-    }
-    compose_files.sort_unstable();
-    dockerfiles.sort_unstable();
-
+    let names = DirectoryNames::read(directory);
     let metadata = std::fs::metadata(directory);
     let mut found = DirectoryContainers {
         is_repository: directory.join(".git").exists(),
         is_for_all: metadata.is_ok_and(|metadata| metadata.mode() & 0o1000 != 0),
         ..DirectoryContainers::default()
     };
-    for name in compose_files.iter().take(MOST_FILES) {
-        let path = directory.join(name);
-        let text = read_text(&path).filter(|text| is_about_flink(text));
-        for service in read_services(text.as_deref().unwrap_or("")) {
-            found.add(service_container(&path, service));
+    for container in service_containers(directory, &names) {
+        found.add(container);
+    }
+    for below in names.compose_directories(directory) {
+        let is_outside = |file: &&MountedFile| !file.host_path.starts_with(&below);
+        for container in service_containers(&below, &DirectoryNames::read(&below)) {
+            let container = Rc::new(container);
+            found.add_files(&container, container.config_files.iter().filter(is_outside));
         }
     }
+
     // An image can be built from the directory of its Dockerfile, or from one above it.
     let levels = directory.ancestors().take(1 + MOST_LEVELS);
     let contexts: Vec<&Path> = levels
         .filter(|level| bounds.contain_real_path(level))
         .collect();
-    for name in dockerfiles.iter().take(MOST_FILES) {
+    for name in &names.dockerfiles {
         let path = directory.join(name);
         let text = read_text(&path).filter(|text| is_about_flink(text));
         let image = text.and_then(|text| dockerfile::read(&text, None, &[]));
@@ -220,35 +210,39 @@ fn read_directory(directory: &Path, bounds: &Bounds) -> DirectoryContainers {
     found
 }
 
+/// The services of the compose files in a directory.
+fn service_containers(directory: &Path, names: &DirectoryNames) -> Vec<DescribedContainer> {
+    let mut containers = Vec::new();
+    for name in &names.compose_files {
+        let path = directory.join(name);
+        let text =
+            read_text(&path).filter(|text| text.contains("services") && is_about_flink(text));
+        let services = read_services(text.as_deref().unwrap_or("")).into_iter();
+        containers.extend(services.map(|service| service_container(&path, service)));
+    }
+    containers
+}
+
 impl DirectoryContainers {
     fn add(&mut self, container: DescribedContainer) {
-        let index = self.containers.len();
-        let files = container
-            .config_files
-            .iter()
-            .chain(&container.misplaced_files);
+        let container = Rc::new(container);
+        let files = container.config_files.iter();
+        self.add_files(&container, files.chain(&container.misplaced_files));
+        self.containers.push(container);
+    }
+
+    fn add_files<'a>(
+        &mut self,
+        container: &Rc<DescribedContainer>,
+        files: impl Iterator<Item = &'a MountedFile>,
+    ) {
         for file in files {
-            let indexes = self.by_file.entry(file.host_path.clone()).or_default();
-            if indexes.last() != Some(&index) {
-                indexes.push(index);
+            let known = self.by_file.entry(file.host_path.clone()).or_default();
+            if !known.last().is_some_and(|last| Rc::ptr_eq(last, container)) {
+                known.push(Rc::clone(container));
             }
         }
-        self.containers.push(Rc::new(container));
     }
-}
-
-/// `docker-compose.yml`, `compose.prod.yaml`
-fn is_compose_name(name: &str) -> bool {
-    let name = name.to_ascii_lowercase();
-    let is_yaml = name.ends_with(".yml") || name.ends_with(".yaml");
-    is_yaml && (name.starts_with("docker-compose") || name.starts_with("compose"))
-}
-
-/// `Dockerfile`, `Dockerfile.dev`, `flink.Dockerfile`
-pub(super) fn is_dockerfile_name(name: &str) -> bool {
-    let name = name.to_ascii_lowercase();
-    let is_own = name.starts_with("dockerfile") || name.starts_with("containerfile");
-    is_own || name.ends_with(".dockerfile")
 }
 
 fn is_about_flink(text: &str) -> bool {
@@ -337,7 +331,8 @@ fn root_volumes(service: &ComposeService) -> Vec<GivenFile> {
     let mut processes = service.process.iter();
     let is_plain_flink = service.build.is_none()
         && service.runs_as_flink
-        && processes.any(|process| process.image_maker == ImageMaker::Flink);
+        && processes
+            .any(|process| process.image_maker == ImageMaker::Flink && !process.is_prepared);
     if is_plain_flink {
         service.root_volumes.clone()
     } else {

@@ -108,7 +108,8 @@ impl FileParts<'_> {
         }
         // OpenShift replaces the placeholders of a template, as the images do for their variables.
         let is_in_template = inner.object.as_ref().is_some_and(|o| o.is_in_template);
-        target.is_part = is_in_template || !matches!(inner.form, Form::File(_));
+        target.is_part =
+            is_in_template || inner.is_from_template || !matches!(inner.form, Form::File(_));
         target.completeness = completeness;
         target.object = inner.object;
         // A file that this image does not read was written for another one.
@@ -223,7 +224,7 @@ fn completeness(inner: &EmbeddedConfig) -> Completeness {
         Some(object) if object.kind.starts_with("Flink") => false,
         Some(_) => inner.form == Form::Map || is_of_operator(inner),
     };
-    if is_part {
+    if is_part || inner.is_from_template {
         Completeness::Part
     } else {
         Completeness::Complete

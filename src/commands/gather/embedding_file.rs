@@ -4,15 +4,17 @@
 use super::assessed::LoadOptions;
 use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
-use super::{chart, compose_checks, kustomize, related_files};
+use super::{chart, compose_checks, files_around, kustomize, related_files};
 use crate::cli::shared::TargetArgs;
 use crate::config::decode::{self, Encoding};
 use crate::config::manifest::{self, EmbeddedConfig, Form, OperatorDefaults};
 use crate::config::{self, Config, Note, NoteKind, Reader, Source};
 use crate::error::Error;
+use crate::flink::Version;
 use crate::flink::other_files::OtherFile;
 use crate::flink::target::{Completeness, FileName};
 use crate::flink::which_file::{file_by_options, has_flat_option, sets_option};
+use std::cell::LazyCell;
 
 /// Reads the configurations that a file contains. `None` if the file contains none, and may itself be
 /// one.
@@ -52,6 +54,13 @@ pub(super) fn read(
             add_encoding_notes(inner, encoding);
         }
         let operator_defaults = related_files::link(text, &mut manifest);
+        // Commands other than `validate` need a whole configuration.
+        if options.uses_readers
+            && manifest.has_unread_template()
+            && let Some(inner) = chart::known_template_options(text, &content)
+        {
+            manifest.add_known_options(inner);
+        }
         let source = Source::new(text.name.as_str(), content);
         let mut configs = embedded::assess(&source, manifest, text.file, args, options);
         chart::find_unread_values(text, &mut configs);
@@ -60,14 +69,7 @@ pub(super) fn read(
                 loaded.target.completeness = Completeness::Part;
             }
         }
-        if operator_defaults == OperatorDefaults::Unclear {
-            let loaded = configs.iter_mut().flatten();
-            for target in loaded.map(|loaded| &mut loaded.target) {
-                if target.object.as_ref().is_some_and(|o| o.is_deployment()) {
-                    target.completeness = Completeness::Part;
-                }
-            }
-        }
+        describe_operator(text, operator_defaults, &mut configs);
         return Ok(Some(configs));
     }
 
@@ -80,6 +82,29 @@ pub(super) fn read(
         });
     }
     Ok(None)
+}
+
+/// Adds what the files around say about the operator that reads the FlinkDeployments of a file.
+fn describe_operator(text: &FileText<'_>, defaults: OperatorDefaults, configs: &mut LoadedConfigs) {
+    let bounds = &text.file.bounds;
+    let is_old = LazyCell::new(|| {
+        let path = text.path.as_deref().and_then(|path| bounds.real_path(path));
+        path.is_some_and(|path| files_around::has_old_operator(&path, bounds))
+    });
+
+    for target in configs
+        .iter_mut()
+        .flatten()
+        .map(|loaded| &mut loaded.target)
+    {
+        if !target.object.as_ref().is_some_and(|o| o.is_deployment()) {
+            continue;
+        }
+        if defaults == OperatorDefaults::Unclear {
+            target.completeness = Completeness::Part;
+        }
+        target.started.has_old_operator = target.version < Version::V1_15 && *is_old;
+    }
 }
 
 /// True if the whole file is a configuration of Flink. Complete keys below another key, such as

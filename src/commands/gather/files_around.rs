@@ -1,6 +1,7 @@
-//! Searches the files around a compose file for what they do to its directories and names.
+//! Searches the files around a compose file or a manifest for what they say about it.
 
-use super::containers::{is_dockerfile_name, read_text};
+use super::containers::read_text;
+use super::directory_names::is_dockerfile_name;
 use crate::io::Bounds;
 use std::path::{Path, PathBuf};
 
@@ -27,7 +28,27 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
     !exists && !any_file_around(path, bounds, can_change_owner, changes_owner)
 }
 
-fn is_script(path: &Path) -> bool {
+/// True if the scripts and pages around a manifest name versions of the Flink Kubernetes operator, and all
+/// of them are older than 1.7.
+pub(super) fn has_old_operator(path: &Path, bounds: &Bounds) -> bool {
+    let names_version = |is_wanted: fn((u32, u32)) -> bool| {
+        any_file_around(path, bounds, is_script, |text| {
+            operator_versions(text).any(is_wanted)
+        })
+    };
+    names_version(|version| version < (1, 7)) && !names_version(|version| version >= (1, 7))
+}
+
+/// The versions in names such as `flink-kubernetes-operator-1.5.0`, which the address of its chart has.
+fn operator_versions(text: &str) -> impl Iterator<Item = (u32, u32)> {
+    let rests = text.split("flink-kubernetes-operator-").skip(1);
+    rests.filter_map(|rest| {
+        let mut numbers = rest.split('.').map(|number| number.parse().ok());
+        Some((numbers.next()??, numbers.next()??))
+    })
+}
+
+pub(super) fn is_script(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let extension = path.extension().unwrap_or_default();
     ["sh", "md", "mk", "ps1"]

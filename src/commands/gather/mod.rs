@@ -11,6 +11,7 @@ mod compose_checks;
 mod configuration;
 mod containers;
 mod context;
+mod directory_names;
 mod embedded;
 mod embedded_version;
 mod embedding_file;

@@ -5,3 +5,4 @@
 
 pub mod chart;
 pub mod helmfile;
+pub mod template_lines;

@@ -1,7 +1,7 @@
 //! The words that the custom resource definition (CRD) of the Flink Kubernetes operator allows. The
 //! API server refuses an object with another word.
 
-use super::object::{Object, meant_word};
+use super::object::{API_VERSIONS, Object, meant_word};
 use super::placed_text::PlacedText;
 use super::spec_options::whole_size;
 use std::ops::RangeInclusive;
@@ -87,6 +87,15 @@ impl Object {
             allowed: "a kind of the operator",
             refused_by: API_SERVER,
         });
+        let api_version = self.refused_api_version.as_ref();
+        let api_version = api_version.filter(|word| !has_placeholder(&word.text));
+        let api_version = api_version.map(|word| RefusedWord {
+            field: "apiVersion",
+            word,
+            meant: Some(API_VERSIONS[0].to_owned()),
+            allowed: "a version of the operator's API",
+            refused_by: API_SERVER,
+        });
         let version = self.flink_version.as_ref().and_then(refused_version);
         let others = [
             (&self.mode, &MODE),
@@ -96,7 +105,11 @@ impl Object {
         let refused = others
             .into_iter()
             .filter_map(|(word, field)| field.refused_word(word.as_ref()?));
-        let words = kind.into_iter().chain(version).chain(refused);
+        let words = api_version
+            .into_iter()
+            .chain(kind)
+            .chain(version)
+            .chain(refused);
         words.chain(self.refused_sizes()).collect()
     }
 

@@ -1,4 +1,5 @@
-//! Containers that call one of Flink's scripts themselves, instead of the start script of the image.
+//! Containers that call one of Flink's scripts themselves, instead of the start script of the image, or
+//! that call the start script from a shell.
 
 use super::placed_text::PlacedText;
 
@@ -33,6 +34,55 @@ pub(super) fn start_script_arguments(command: &[PlacedText]) -> Option<Vec<Place
         span: script.span,
     };
     Some([&[role], arguments].concat())
+}
+
+/// Programs with which people fetch jars, prepare directories or wait before Flink starts.
+const PREPARING_PROGRAMS: [&str; 13] = [
+    "apt-get", "chmod", "chown", "cp", "curl", "echo", "ln", "mkdir", "pip", "pip3", "set",
+    "sleep", "wget",
+];
+
+/// The arguments of the image's start script, if a shell calls it last: `jobmanager` for
+/// `bash -c "wget URL && /docker-entrypoint.sh jobmanager"`.
+///
+/// `None` if an earlier command can change the configuration.
+pub(super) fn arguments_after_preparation(command: &[PlacedText]) -> Option<Vec<PlacedText>> {
+    let [shell, flag, line] = command else {
+        return None;
+    };
+    if !is_shell(&shell.text) || flag.text != "-c" {
+        return None;
+    }
+
+    let joined = line.text.replace("\\\n", " ").replace("&&", ";");
+    let commands = joined.split([';', '\n']).map(str::trim);
+    let mut commands = commands.filter(|command| !command.is_empty());
+    let last = commands.next_back()?;
+    if !commands.all(keeps_configuration) || last.contains(['&', '|']) {
+        return None;
+    }
+
+    let words = first_command(&PlacedText {
+        text: last.to_owned(),
+        span: line.span,
+    })?;
+    let (script, arguments) = words.split_first()?;
+    let is_start_script = script.text == "/docker-entrypoint.sh";
+    is_start_script.then(|| arguments.to_vec())
+}
+
+/// True for a simple command of a known program that names none of Flink's files and scripts.
+fn keeps_configuration(command: &str) -> bool {
+    let mut words = command.split_whitespace();
+    let is_known = words
+        .next()
+        .is_some_and(|program| PREPARING_PROGRAMS.contains(&file_name(program)));
+    let mut names = words.flat_map(|word| word.split(['/', '"', '\'']));
+    let is_of_flink = |name: &str| {
+        ["conf", "bin"].contains(&name) || name.contains("CONF") || name.ends_with(".yaml")
+    };
+    let is_simple = !command.contains(['>', '<', '|', '&', '`', '(', '#']);
+    is_known && is_simple && !names.any(is_of_flink)
 }
 
 /// `jobmanager.sh` for `/opt/flink/bin/jobmanager.sh`.

@@ -282,6 +282,7 @@ impl<'a, 'm> Collector<'a, 'm> {
             image: None,
             exact: candidate.exact,
             is_guess: candidate.is_guess,
+            is_from_template: false,
             started: StartedProcesses::default(),
         });
     }

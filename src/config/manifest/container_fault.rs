@@ -103,7 +103,12 @@ pub enum FaultKind {
     /// Kubernetes does not have this API version of the object any more.
     RemovedApi(&'static str),
     /// The JobManager is a `Job` that ends after six restarts of its container.
-    CountedRestarts,
+    CountedRestarts {
+        /// True if the file shows that the JobManager has neither high availability nor checkpoints.
+        keeps_no_state: bool,
+    },
+    /// A compose file starts a JobManager, but no TaskManager.
+    NoTaskManager,
 }
 
 /// The API versions of Deployments and StatefulSets that Kubernetes 1.16 removed.

@@ -13,6 +13,7 @@ use super::job_manager_address::address_faults;
 use super::lost_argument::{colon_in_command, lost_argument};
 use super::object::Object;
 use super::plugin_jar::absent_plugins;
+use super::template::is_about_flink;
 use super::unread_variables::unread_variables;
 use super::unwritable_directory::unwritable_directory;
 use crate::config::entries::Reader;
@@ -87,13 +88,14 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
         faults.extend(unquoted_variables(container));
         faults.extend(small_limit(*configured));
         faults.extend(closed_probes(*configured));
-        faults.extend(counted_restarts(container));
+        faults.extend(counted_restarts(*configured));
         faults.extend(removed_api(container));
         faults.extend(unwritable_directory(*configured, &containers.other_volumes));
     }
     faults.extend(address_faults(&all, &containers.host_names));
     faults.extend(unshared_directory(&all));
     faults.extend(containers.all.iter().filter_map(missing_context));
+    faults.extend(no_task_manager(containers));
     faults
 }
 
@@ -194,13 +196,53 @@ fn closed_probes(configured: ConfiguredContainer<'_>) -> Vec<ContainerFault> {
 }
 
 /// Reports a JobManager in a `Job` without `backoffLimit`. Kubernetes then uses 6.
-fn counted_restarts(container: &FlinkContainer) -> Option<ContainerFault> {
+fn counted_restarts(configured: ConfiguredContainer<'_>) -> Option<ContainerFault> {
+    let container = configured.container;
     let object = container.object.as_ref()?;
     let is_job_manager = container.process.as_ref()?.is_job_manager();
     let is_limited = object.kind == "Job" && !object.has_backoff_limit;
     let name = object.name.as_ref()?;
-    (is_job_manager && is_limited)
-        .then(|| ContainerFault::new(FaultKind::CountedRestarts, name.span))
+    (is_job_manager && is_limited).then(|| {
+        let keeps_no_state = keeps_no_state(configured);
+        ContainerFault::new(FaultKind::CountedRestarts { keeps_no_state }, name.span)
+    })
+}
+
+/// True if the file shows all options of a JobManager, and none is about high availability or checkpoints.
+fn keeps_no_state(configured: ConfiguredContainer<'_>) -> bool {
+    let is_about_state =
+        |key: &str| key.starts_with("high-availability") || key.contains("checkpoint");
+    configured.config.is_some_and(|inner| {
+        let mut entries = inner.config.entries.iter();
+        inner.started.known_job_manager().is_some()
+            && !entries.any(|entry| is_about_state(&entry.key))
+    })
+}
+
+/// Reports a JobManager if no other service can be a TaskManager. The caller checks the files around.
+fn no_task_manager(containers: &FlinkContainers) -> Option<ContainerFault> {
+    let mut of_flink = containers
+        .all
+        .iter()
+        .filter(|container| may_run_flink(container));
+    let only = of_flink.next().filter(|_| of_flink.next().is_none())?;
+
+    // Another image can start both processes.
+    let is_checked = only.is_service() && only.may_be_official();
+    let is_alone = is_checked && only.process.as_ref()?.is_job_manager();
+    is_alone.then(|| only.official_fault(FaultKind::NoTaskManager, only.start_place()))
+}
+
+/// False for a service that builds an image, and says nothing about Flink.
+fn may_run_flink(container: &FlinkContainer) -> bool {
+    let context = container.build_context.iter().map(|context| &context.text);
+    let variables = container.variables.iter().map(|variable| &variable.name);
+    let mut texts = context
+        .chain(variables)
+        .chain([&container.name, &container.image.text]);
+    !container.is_built
+        || container.process.is_some()
+        || texts.any(|text| is_about_flink(text) || text.starts_with("JOB_MANAGER"))
 }
 
 /// Reports an object that the API server refuses, at its `apiVersion`.

@@ -33,6 +33,8 @@ pub struct EmbeddedConfig {
     /// True if only a few options inside of it suggest that it belongs to Flink. The caller checks
     /// that they are options of Flink.
     pub is_guess: bool,
+    /// True if it consists of the known lines of a template. Other lines can set more options.
+    pub is_from_template: bool,
     /// The containers of the file that use it.
     pub started: StartedProcesses,
 }
@@ -56,6 +58,7 @@ impl EmbeddedConfig {
             image: None,
             exact: false,
             is_guess: false,
+            is_from_template: false,
             started: StartedProcesses::default(),
         }
     }
@@ -162,6 +165,26 @@ impl Manifest {
             inner.started.faults = faults;
             self.inner.push(inner);
         }
+    }
+
+    /// True if the file is a template whose `flink-conf.yaml` was not read.
+    pub fn has_unread_template(&self) -> bool {
+        let is_file = |inner: &EmbeddedConfig| inner.form == Form::File(Reader::Legacy);
+        !self.template_reasons.is_empty() && !self.inner.iter().any(is_file)
+    }
+
+    /// Adds the known options of a template. The rest of the template still counts as not checked.
+    pub fn add_known_options(&mut self, inner: EmbeddedConfig) {
+        const REASON: &str = "a template, checked only in part; to check what it becomes: helm template CHART | fctl validate -";
+
+        let reasons = std::mem::take(&mut self.template_reasons);
+        self.failures
+            .retain(|failure| !reasons.contains(&failure.reason.as_str()));
+        self.add_template(REASON);
+        self.inner.push(EmbeddedConfig {
+            is_from_template: true,
+            ..inner
+        });
     }
 
     /// Adds the reason why a template cannot be checked, once for each file.

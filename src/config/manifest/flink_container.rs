@@ -108,7 +108,7 @@ impl FlinkContainer {
     /// Adds the process that the container starts. `index` is that of the container.
     fn set_process(&mut self, process: &mut FlinkProcess, index: usize) {
         process.container = Some(index);
-        process.plugins = self.enabled_plugins();
+        process.plugins = self.enabled_plugins().filter(|_| !process.is_prepared);
         self.process = Some(process.clone());
     }
 

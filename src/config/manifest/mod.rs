@@ -7,6 +7,7 @@ mod allowed_words;
 mod applied_spec;
 mod arguments;
 mod called_script;
+mod chart_template;
 mod closed_port;
 mod collector;
 mod compose;
@@ -60,6 +61,7 @@ mod workload;
 
 pub use allowed_words::RefusedWord;
 pub use arguments::{Property, PropertyFault, Role};
+pub use chart_template::{chart_image, has_templated_file, known_options};
 pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services};
 pub use container_fault::{
     ContainerFault, FaultKind, LostArgument, OptionPlace, PluginFault, Refusal, ServiceFault,

@@ -43,6 +43,8 @@ pub struct Object {
     pub kind: String,
     /// `kind` as written, if the API server does not know it.
     pub refused_kind: Option<PlacedText>,
+    /// `apiVersion`, if it has the group of the Flink Kubernetes operator and a version that no CRD has.
+    pub(super) refused_api_version: Option<PlacedText>,
     pub name: Option<PlacedText>,
     pub(super) namespace: Option<String>,
     /// `spec.flinkVersion`: `v1_20`.
@@ -92,7 +94,25 @@ pub struct Object {
     mounts: Vec<Mount>,
 }
 
+/// The API versions in the CRDs of the Flink Kubernetes operator. Only its first builds had the second one.
+pub(super) const API_VERSIONS: [&str; 2] =
+    ["flink.apache.org/v1beta1", "flink.apache.org/v1alpha1"];
+
+fn refused_api_version(map: Part<'_>) -> Option<PlacedText> {
+    let written = PlacedText::of(map.get("apiVersion")?)?;
+    let is_of_operator = written.text.starts_with("flink.apache.org/");
+    (is_of_operator && !API_VERSIONS.contains(&written.text.as_str())).then_some(written)
+}
+
 impl Object {
+    /// A ConfigMap about which nothing else is known.
+    pub(super) fn config_map() -> Self {
+        Self {
+            kind: "ConfigMap".to_owned(),
+            ..Self::default()
+        }
+    }
+
     /// `None` for a map that is no object.
     pub(super) fn read(map: Part<'_>) -> Option<Self> {
         let api_version = map.get("apiVersion")?.text()?;
@@ -121,9 +141,9 @@ impl Object {
         let is_of_emr = spec.is_some_and(|spec| spec.get("emrReleaseLabel").is_some());
         let is_apache = KINDS.contains(&kind.as_str());
         let options = spec.filter(|_| is_apache).map(spec_options);
-        let removed_api = removed_api(api_version);
         Some(Self {
-            removed_api: removed_api.zip(map.get("apiVersion").map(Part::span)),
+            removed_api: removed_api(api_version).zip(map.get("apiVersion").map(Part::span)),
+            refused_api_version: refused_api_version(map),
             name: map.at(&["metadata", "name"]).and_then(PlacedText::of),
             namespace: map
                 .at(&["metadata", "namespace"])

@@ -68,6 +68,8 @@ pub struct FlinkProcess {
     /// True for a TaskManager whose start script writes its own host into `jobmanager.rpc.address`, if
     /// no later option replaces it.
     pub calls_itself: bool,
+    /// True if a shell runs other commands first. They can add jars, and change who owns a directory.
+    pub is_prepared: bool,
     /// The options that the arguments of the container set, or should set.
     pub properties: Vec<Property>,
     /// The node of the text in `FLINK_PROPERTIES`, which can be an alias.

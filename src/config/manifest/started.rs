@@ -34,6 +34,9 @@ pub struct StartedProcesses {
     pub other_file: Option<String>,
     /// The jars of plugins that the pods of a FlinkDeployment have. `None` if the file does not show it.
     pub plugins: Option<Vec<String>>,
+    /// True if the files around a FlinkDeployment install an operator before 1.7. Only looked up for Flink
+    /// versions that later operators refuse.
+    pub has_old_operator: bool,
     /// The limits of JobManager and TaskManager in the values of a chart.
     pub chart_limits: [Option<MemoryLimit>; 2],
 }

@@ -68,7 +68,7 @@ pub(super) fn unwritable_directory(
     let container = configured.container;
     let is_checked =
         container.may_be_official() && container.is_service() && !container.has_other_user;
-    if !is_checked || container.process.is_none() {
+    if !is_checked || container.process.as_ref()?.is_prepared {
         return None;
     }
 

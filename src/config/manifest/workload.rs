@@ -1,7 +1,7 @@
 //! Finds out which process of Flink a container of Kubernetes starts, and with which files.
 
 use super::arguments::{Property, Role, read_arguments};
-use super::called_script::start_script_arguments;
+use super::called_script::{arguments_after_preparation, start_script_arguments};
 use super::names::PROPERTIES;
 use super::placed_text::PlacedText;
 use super::probe::read_probes;
@@ -242,7 +242,10 @@ impl ContainerSetup<'_> {
 
     /// The process, if it is known that the image contains Flink.
     pub(super) fn process_of(&self, image_maker: ImageMaker) -> Option<FlinkProcess> {
-        let start_words = self.start_words()?;
+        let command = [&self.entrypoint[..], &self.arguments].concat();
+        let after_preparation = arguments_after_preparation(&command);
+        let is_prepared = after_preparation.is_some();
+        let start_words = after_preparation.or_else(|| self.start_words())?;
         let (role, arguments) = if image_maker == ImageMaker::Bitnami {
             // Other words replace the script that starts Flink.
             let mode = self.value_of("FLINK_MODE").unwrap_or("jobmanager");
@@ -262,10 +265,7 @@ impl ContainerSetup<'_> {
             read.properties
                 .extend(variables.filter_map(Variable::bitnami_property));
         }
-        let is_hidden = |variable: &Variable<'_>| {
-            variable.value.is_none() && [PROPERTIES, "FLINK_CONF_DIR"].contains(&variable.name)
-        };
-        let hides_variables = self.has_unseen_variables || self.variables.iter().any(is_hidden);
+        let hides_variables = self.hides_variables();
         let hides_arguments = arguments.iter().any(|word| word.text.starts_with('$'));
         let has_other_directory = self.value_of("FLINK_CONF_DIR").is_some();
         Some(FlinkProcess {
@@ -283,6 +283,7 @@ impl ContainerSetup<'_> {
             calls_itself: image_maker == ImageMaker::Flink
                 && role == Role::TaskManager
                 && self.variable("JOB_MANAGER_RPC_ADDRESS").is_none(),
+            is_prepared,
             opens_packages: self.opens_packages(),
             is_sample: arguments.iter().any(|word| is_sample_argument(&word.text)),
             // `$(POD_IP)` as the host is no hidden option.
@@ -300,6 +301,14 @@ impl ContainerSetup<'_> {
             plugins: None,
             container: None,
         })
+    }
+
+    /// True if the manifest does not show a variable that can change the configuration.
+    fn hides_variables(&self) -> bool {
+        let is_hidden = |variable: &Variable<'_>| {
+            variable.value.is_none() && [PROPERTIES, "FLINK_CONF_DIR"].contains(&variable.name)
+        };
+        self.has_unseen_variables || self.variables.iter().any(is_hidden)
     }
 
     /// True if a variable for Java opens packages with `--add-opens`.

@@ -1,0 +1,81 @@
+//! Finds the entries of a directory that can describe containers, by their names.
+
+use crate::flink::target::FileName;
+use std::path::{Path, PathBuf};
+
+/// At most this many entries of each kind are read in one directory.
+const MOST_FILES: usize = 20;
+
+/// Directories in which people keep compose files, besides those that begin with `docker` or `compose`.
+const COMPOSE_DIRECTORIES: [&str; 5] = ["deploy", "deployment", "dev", "infra", "local"];
+
+/// The names in a directory, each kind in alphabetical order.
+#[derive(Default)]
+pub(super) struct DirectoryNames {
+    /// The files with a usual name, and then other YAML files, such as `stack.yml`.
+    pub(super) compose_files: Vec<String>,
+    pub(super) dockerfiles: Vec<String>,
+    directories: Vec<String>,
+}
+
+impl DirectoryNames {
+    pub(super) fn read(directory: &Path) -> Self {
+        let mut names = Self::default();
+        let mut other_yaml = Vec::new();
+        for entry in std::fs::read_dir(directory).into_iter().flatten().flatten() {
+            let Ok(name) = entry.file_name().into_string() else {
+                continue;
+            };
+            let lower_name = name.to_ascii_lowercase();
+            let is_yaml = lower_name.ends_with(".yml") || lower_name.ends_with(".yaml");
+
+            // A link is no directory here. It could lead to files that must not be read.
+            if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+                names
+                    .directories
+                    .extend(is_compose_directory(&lower_name).then_some(name));
+            } else if is_yaml && has_usual_beginning(&lower_name) {
+                names.compose_files.push(name);
+            } else if is_dockerfile_name(&name) {
+                names.dockerfiles.push(name);
+            } else if is_yaml && FileName::of(&name) == FileName::Other {
+                other_yaml.push(name);
+            }
+        }
+
+        let kinds = [
+            &mut names.compose_files,
+            &mut names.dockerfiles,
+            &mut names.directories,
+            &mut other_yaml,
+        ];
+        for kind in kinds {
+            kind.sort_unstable();
+            kind.truncate(MOST_FILES);
+        }
+        names.compose_files.append(&mut other_yaml);
+        names
+    }
+
+    /// The directories below `directory` that may have compose files of the same repository.
+    pub(super) fn compose_directories(&self, directory: &Path) -> impl Iterator<Item = PathBuf> {
+        let paths = self.directories.iter().map(|name| directory.join(name));
+        paths.filter(|path| !path.join(".git").exists())
+    }
+}
+
+/// `docker-compose.yml`, `compose.prod.yaml`
+fn has_usual_beginning(name: &str) -> bool {
+    name.starts_with("docker-compose") || name.starts_with("compose")
+}
+
+fn is_compose_directory(name: &str) -> bool {
+    name.starts_with("docker") || name.starts_with("compose") || COMPOSE_DIRECTORIES.contains(&name)
+}
+
+/// `Dockerfile`, `Dockerfile.dev`, `flink.Dockerfile`
+pub(super) fn is_dockerfile_name(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    let is_own = name.starts_with("dockerfile") || name.starts_with("containerfile");
+    is_own || name.ends_with(".dockerfile")
+}

@@ -1,0 +1,57 @@
+//! MA022: a compose file starts a JobManager, but no TaskManager.
+
+use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::FaultKind;
+use crate::report::Severity;
+
+pub(super) static RULE: Rule = Rule {
+    id: "MA022",
+    name: "no-task-manager",
+    severity: Severity::Warning,
+    summary: "A compose file starts a JobManager, but no TaskManager: no job can run",
+    explain: "\
+## What it checks
+Compose files whose only service with Flink is a JobManager, with an image of the Flink project or one that is built on it.
+
+The rule is silent if a TaskManager can come from elsewhere: a YAML file, script or README around the file mentions one,
+the file includes others, or the JobManager is open to other hosts (port 6123, an external network, high availability).
+
+## Why it matters
+In such a cluster, the JobManager starts no TaskManagers by itself. The web interface works and accepts jobs, but there are
+no slots in which they could run.
+
+## Example
+```yaml
+services:
+  jobmanager:
+    image: flink:1.20.1
+    command: jobmanager
+```
+
+## Fix
+Add a service, and set `JOB_MANAGER_RPC_ADDRESS` in both:
+```yaml
+  taskmanager:
+    image: flink:1.20.1
+    command: taskmanager
+    environment:
+      JOB_MANAGER_RPC_ADDRESS: jobmanager
+```
+
+## Flink versions
+All.",
+    check: Check::Config(check),
+};
+
+fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let faults = subject.target.started.faults.iter();
+    for fault in faults.filter(|fault| fault.kind == FaultKind::NoTaskManager) {
+        findings
+            .at(
+                Severity::Warning,
+                fault.place,
+                "no service starts a TaskManager: jobs get no slots",
+            )
+            .help("add a service with the same image that runs `taskmanager`");
+    }
+}
