@@ -291,6 +291,9 @@ pub struct Rest {
     /// JobManager that has no leader.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub alive: bool,
+    /// What to change if `error` is about TLS or a login.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub login_help: Option<String>,
     /// Every port that the leader publishes refuses connections: its process has ended.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub gone: bool,

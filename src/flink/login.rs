@@ -23,14 +23,17 @@ impl fmt::Debug for Password {
 }
 
 /// A key store or a trust store.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub struct StoreFile {
     pub path: String,
     /// The option that names the file.
     pub option: String,
     pub password: Option<Password>,
+    /// The option for the password.
+    pub password_option: String,
     /// The password of the private key, if it has its own.
     pub key_password: Option<Password>,
+    pub key_password_option: String,
     /// True if the configuration has only encrypted passwords, as on MRS. They are left out.
     pub is_encrypted: bool,
 }
@@ -60,6 +63,8 @@ impl TlsSettings {
                 path: value("location")?,
                 option,
                 password: value("password").map(Password),
+                password_option: format!("ssl.client.{kind}.password"),
+                key_password_option: format!("ssl.client.{kind}.keypassword"),
                 key_password: value("keypassword").map(Password),
                 is_encrypted: false,
             })
@@ -270,7 +275,9 @@ impl Reader<'_> {
                 path: self.property(option)?,
                 option: option.to_owned(),
                 password: self.property(password).map(Password),
+                password_option: password.to_owned(),
                 key_password: None,
+                key_password_option: password.to_owned(),
                 is_encrypted: false,
             })
         };
@@ -310,9 +317,11 @@ impl Reader<'_> {
         let store = |name: &str| {
             let (path, option) = find(name)?;
             Some(StoreFile {
+                password: password(&format!("{name}-password")),
+                password_option: format!("{option}-password"),
+                key_password_option: option.replace(name, "key-password"),
                 path,
                 option,
-                password: password(&format!("{name}-password")),
                 key_password: password("key-password"),
                 is_encrypted,
             })

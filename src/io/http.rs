@@ -181,8 +181,8 @@ pub(crate) struct Unanswered {
     /// True if the host refused the connection, so no process listens on the port. False if the
     /// host cannot be reached: then its process may still run.
     pub(crate) refused: bool,
-    /// True if the server runs, but fctl has not got past TLS or the login.
-    pub(crate) is_about_login: bool,
+    /// Set if the server runs, but fctl has not got past TLS or the login.
+    pub(crate) login: Option<LoginFailure>,
 }
 
 impl Unanswered {
@@ -190,7 +190,7 @@ impl Unanswered {
         Self {
             cause: failure.to_string(),
             refused: false,
-            is_about_login: true,
+            login: Some(failure.clone()),
         }
     }
 }
@@ -213,7 +213,7 @@ impl From<reqwest::Error> for Unanswered {
         Self {
             cause,
             refused,
-            is_about_login: false,
+            login: None,
         }
     }
 }
@@ -235,7 +235,7 @@ async fn read_body(mut answer: Response) -> Result<Vec<u8>, Unanswered> {
             return Err(Unanswered {
                 cause: format!("the answer is larger than {} MiB", MAX_ANSWER_BYTES >> 20),
                 refused: false,
-                is_about_login: false,
+                login: None,
             });
         }
         body.extend_from_slice(&chunk);

@@ -31,7 +31,9 @@ const NAMES: [&str; 12] = [
 /// True for an example text: `your-secret-key`, `<password>`, `REPLACE_ME`, `minio-secret-key`.
 pub(super) fn is_example_text(text: &str) -> bool {
     let text = text.trim();
-    let is_in_brackets = text.starts_with('<') && text.ends_with('>');
+    // The closing bracket may be forgotten: `<SECRET_KEY`.
+    let is_capitals = |name: &str| name.bytes().all(|b| b.is_ascii_uppercase() || b == b'_');
+    let is_in_brackets = text.starts_with('<') && (text.ends_with('>') || is_capitals(&text[1..]));
     // The documentation of AWS marks its keys with this word.
     if is_in_brackets || text.contains("EXAMPLE") || text == "..." {
         return true;
@@ -157,6 +159,7 @@ mod tests {
             "your-secret-key",
             "YOUR_AWS_SECRET_ACCESS_KEY",
             "<password>",
+            "<SECRET_KEY",
             "changeme",
             "change-me",
             "REPLACE_ME",

@@ -214,6 +214,7 @@ mod zk027_foreign_standby;
 mod zk028_dead_standby;
 mod zk029_slow_checkpoints;
 mod zk030_job_restarts;
+mod zk031_locked_rest_api;
 
 pub use cluster_rule::{ClusterRule, Evidence, Relevance, Topic};
 pub use cost::cost_rank;
@@ -415,6 +416,7 @@ pub static RULES: &[&Rule] = &[
     &zk028_dead_standby::RULE,
     &zk029_slow_checkpoints::RULE,
     &zk030_job_restarts::RULE,
+    &zk031_locked_rest_api::RULE,
 ];
 
 /// The rule with this id or name.

@@ -50,6 +50,7 @@ fn denied_help(subject: &LiveSubject<'_>) -> String {
     let ZooKeeperUser {
         name,
         flinks_name,
+        is_unchecked,
         failure,
     } = user.unwrap_or_default();
     let yarn = subject.live.yarn.as_ref();
@@ -62,9 +63,13 @@ fn denied_help(subject: &LiveSubject<'_>) -> String {
         (Some(name), Some(flinks), _) => {
             format!("fctl is logged in as {name}, but Flink as {flinks} (NoAuth): use Flink's keytab")
         }
+        (Some(name), None, _) if is_unchecked => format!(
+            "fctl has logged in as {name} (NoAuth): check the password in \
+             high-availability.zookeeper.client.authorization, which ZooKeeper does not refuse if it is wrong"
+        ),
         (Some(name), None, _) => format!(
-            "fctl is logged in as {name} (NoAuth){}: if that is Flink's login and its password is right, another \
-             user owns this root; set your own high-availability.zookeeper.path.root",
+            "fctl is logged in as {name} (NoAuth){}: another user owns this root; set your own \
+             high-availability.zookeeper.path.root",
             owner.unwrap_or_default()
         ),
         (None, ..) => "check the ACL of the znode (NoAuth); with high-availability.zookeeper.client.acl: creator, \

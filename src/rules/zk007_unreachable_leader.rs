@@ -31,7 +31,8 @@ All.",
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
     let component = subject.cluster.component("rest_server");
     let znode = component.map_or(&subject.cluster.namespace, |component| &component.znode);
-    let Some(rest) = subject.live.rest.as_ref().filter(|rest| !rest.gone) else {
+    let rest = subject.live.rest.as_ref();
+    let Some(rest) = rest.filter(|rest| !rest.gone && rest.login_help.is_none()) else {
         return;
     };
     let Some(cause) = &rest.error else { return };

@@ -35,6 +35,7 @@ mod latest;
 mod layouts;
 mod leader;
 mod left_out;
+mod logins;
 mod lost_state;
 mod manifest_forms;
 mod manifests;

@@ -13,6 +13,8 @@ pub enum Cause {
     Expired,
     /// The KDC does not know who logs in.
     UnknownClient,
+    /// The principal that logs in is locked, or it or its password has expired.
+    Locked,
     /// The KDC does not know the service.
     UnknownService,
     /// The KDC has another key than the keytab.
@@ -62,17 +64,21 @@ pub(crate) fn check(library: &Functions, call: impl FnOnce(&mut u32) -> u32) -> 
     }
 
     // The minor status says more, but not every failure has one.
-    let (code, kind) = if minor == 0 { (major, 1) } else { (minor, 2) };
+    let details = (minor != 0).then(|| status_text(library, minor, 2));
+    let details = details.filter(|text| !text.is_empty() && text != "Success");
+    let text = details.unwrap_or_else(|| status_text(library, major, 1));
+    Err(Error::new(cause(major, minor), &text))
+}
+
+/// The words of the library for a major status (`kind` 1) or a minor one (2).
+fn status_text(library: &Functions, status: u32, kind: i32) -> String {
     let mut buffer = Buffer::empty();
     // SAFETY: all pointers are to live values, and the library fills the buffer.
     let text = unsafe {
-        (library.gss_display_status)(&mut 0, code, kind, &KERBEROS, &mut 0, &mut buffer);
+        (library.gss_display_status)(&mut 0, status, kind, &KERBEROS, &mut 0, &mut buffer);
         library.take(buffer)
     };
-    Err(Error::new(
-        cause(major, minor),
-        String::from_utf8_lossy(&text).trim_end_matches('\0'),
-    ))
+    String::from_utf8_lossy(&text).replace('\0', "")
 }
 
 fn cause(major: u32, minor: u32) -> Cause {
@@ -83,13 +89,16 @@ fn cause(major: u32, minor: u32) -> Cause {
 
     match (minor.wrapping_sub(KRB5_BASE), (major >> 16) & 0xff) {
         (6, _) => Cause::UnknownClient,
+        (1 | 18 | 23, _) => Cause::Locked,
         (7, _) => Cause::UnknownService,
         (24 | 31, _) => Cause::WrongKey,
         (32, _) | (_, CREDENTIAL_EXPIRED) => Cause::Expired,
         (33 | 37, _) => Cause::ClockSkew,
         (154 | 220, _) => Cause::UnknownRealm,
         (156, _) => Cause::KdcUnreachable,
-        (141 | 195, _) | (_, NO_CREDENTIAL) => Cause::NoTicket,
+        (141 | 195, _) => Cause::NoTicket,
+        // Any other refusal of the KDC is better said in the library's words.
+        (128.., NO_CREDENTIAL) => Cause::NoTicket,
         _ => Cause::Other,
     }
 }

@@ -56,7 +56,9 @@ pub struct ZooKeeperUser {
     pub name: Option<String>,
     /// The principal of Flink, if that is another one.
     pub flinks_name: Option<String>,
-    /// Why fctl could not log in as Flink does, and what to do.
+    /// True if ZooKeeper accepts every password for the name, as with `client.authorization`.
+    pub is_unchecked: bool,
+    /// Why fctl is not logged in, and what to do.
     pub failure: Option<String>,
 }
 

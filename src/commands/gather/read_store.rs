@@ -36,8 +36,9 @@ pub(crate) fn read_store(
     let hadoop = storage::hadoop_conf(access.hadoop_conf.as_deref(), &context.config, host.env)?;
     let s3 = S3Settings::resolve(&context.config, &hadoop, host.env);
     let place = locate_store(context, hadoop.default_authority())?;
-    storage::log_in(&place.root.fs, &hadoop);
     let root = place.root.to_string();
+    let unreadable = format!("the storage {root} cannot be read");
+    storage::log_in(&place.root.fs, &hadoop).map_err(|failure| failure.during(&unreadable))?;
     let pointers = reading.map_or_else(Vec::new, |r| pointers_of(r, &place.defaults));
     let pointers = Arc::new(pointers);
 
@@ -79,7 +80,7 @@ pub(crate) fn read_store(
 
     let from = &context.from;
     Err(Error::Unreachable {
-        message: format!("the storage {root} cannot be read"),
+        message: unreadable,
         details: vec![reason],
         help: Advice::run(
             format!("check high-availability.storageDir in {from}; to check the pointers alone"),

@@ -231,7 +231,8 @@ pub(crate) fn search(
     };
 
     for root in &search.roots {
-        storage::log_in(&root.directory.fs, &hadoop);
+        // The search reports each directory that it cannot read, and goes on with the others.
+        let _ = storage::log_in(&root.directory.fs, &hadoop);
     }
 
     let timeout = access.timeout;

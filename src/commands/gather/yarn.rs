@@ -69,11 +69,16 @@ fn only_one(access: &ClusterAccess, context: &Context, host: &Host<'_>) -> Resul
         return noted.ok_or_else(|| none(""));
     }
 
-    let request = yarn::running_applications(managers, kind(context), access.timeout);
+    let request = yarn::running_applications(managers.clone(), kind(context), access.timeout);
     let answer = Runtimes::new()?.run(access.timeout * 3, request);
     let running = match answer.unwrap_or_else(|_| Err("YARN does not respond".to_owned())) {
         Ok(running) => running,
-        Err(reason) => return noted.ok_or_else(|| none(&format!("; {reason}"))),
+        Err(reason) => {
+            if noted.is_none() {
+                yarn::check_login(&managers)?;
+            }
+            return noted.ok_or_else(|| none(&format!("; {reason}")));
+        }
     };
 
     let is_noted = |application: &Application| Some(&application.id) == noted.as_ref();

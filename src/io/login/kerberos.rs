@@ -6,9 +6,10 @@ use super::failure::{self, LoginFailure, LoginNote, lock, note};
 use super::kerberos_failure::{Attempt, KdcFailure};
 use super::keytab;
 use super::krb5_conf::Krb5Conf;
-use crate::io::runtime::{on_own_thread, within_limit};
+use crate::io::runtime::{is_out_of_time, on_own_thread, within_limit};
 use fctl_gssapi::{Cause, Context, Credential, Source};
 use std::collections::HashSet;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
@@ -46,6 +47,8 @@ pub(super) struct Krb5File {
     pub(super) path: String,
     /// Why the library cannot use it, if so.
     pub(super) failure: Option<LoginFailure>,
+    /// The file that the configuration names, if this machine does not have it.
+    pub(super) missing: Option<String>,
     /// `$KRB5CCNAME`.
     pub(super) default_cache: Option<String>,
 }
@@ -63,6 +66,8 @@ pub(crate) struct Kerberos {
     unknown_services: Mutex<HashSet<String>>,
     /// When no KDC answered for the last time.
     outage: Mutex<Option<(Instant, KdcFailure)>>,
+    /// True if the login has probably waited for a KDC that is down.
+    was_slow: AtomicBool,
 }
 
 /// The arguments of the library, as a thread can own them.
@@ -93,6 +98,7 @@ impl Kerberos {
             principal: OnceLock::new(),
             unknown_services: Mutex::default(),
             outage: Mutex::default(),
+            was_slow: AtomicBool::new(false),
         }
     }
 
@@ -113,6 +119,21 @@ impl Kerberos {
     pub(crate) fn principal(&self) -> Result<&str, LoginFailure> {
         let principal = self.principal.get_or_init(|| self.log_in());
         principal.as_deref().map_err(Clone::clone)
+    }
+
+    /// Fails if waiting for a KDC has used up the time limit of the whole command. The services
+    /// would otherwise seem not to respond.
+    pub(super) fn check_time_left(&self) -> Result<(), LoginFailure> {
+        if !self.was_slow.load(Ordering::Relaxed) || !is_out_of_time(Duration::from_secs(1)) {
+            return Ok(());
+        }
+        Err(LoginFailure::new(
+            "waiting for the KDC has left no time",
+            format!(
+                "put a KDC that responds first in {}, or wait longer with --deadline 60s",
+                self.file.path
+            ),
+        ))
     }
 
     pub(crate) fn has_logged_in(&self) -> bool {
@@ -166,6 +187,7 @@ impl Kerberos {
                 Ok((context, token)) => {
                     let service = service.clone();
                     return Ok(ServiceLogin {
+                        client: principal.to_owned(),
                         service,
                         context,
                         token,
@@ -198,6 +220,13 @@ impl Kerberos {
             return Err(failure.clone());
         }
 
+        if let Some(missing) = &self.file.missing {
+            let path = &self.file.path;
+            note(LoginNote::Difference(format!(
+                "{missing} does not exist, so Kerberos uses {path}"
+            )));
+        }
+
         let start = Instant::now();
         let attempt = self.attempt(wanted.as_deref(), None);
         let source = self.source_of(wanted.clone());
@@ -208,6 +237,7 @@ impl Kerberos {
         if let [first, _, ..] = attempt.kdcs[..]
             && start.elapsed() > SLOW_LOGIN
         {
+            self.was_slow.store(true, Ordering::Relaxed);
             note(LoginNote::Difference(format!(
                 "the Kerberos login was slow: the KDC {first}, the first in {}, probably does not respond",
                 self.file.path
@@ -333,6 +363,7 @@ impl Kerberos {
 
 /// A login to a service that has begun.
 pub(super) struct ServiceLogin {
+    pub(super) client: String,
     /// The principal of the service, with its realm.
     pub(super) service: String,
     pub(super) context: Context,

@@ -71,8 +71,12 @@ impl Attempt<'_> {
                 format!("check that the keytab and {file} belong to this cluster"),
             ),
             Cause::WrongKey if self.service.is_none() => LoginFailure::new(
-                format!("{kdc} has another key"),
+                format!("{kdc} says that the key in the keytab is wrong"),
                 "the password may have changed after this keytab was exported: export it again",
+            ),
+            Cause::Locked => LoginFailure::new(
+                format!("{kdc} says that the principal is locked or has expired"),
+                "ask the administrator of the KDC, or log in as somebody else with --keytab FILE",
             ),
             Cause::ClockSkew => LoginFailure::new(
                 format!("the clocks of this machine and of {kdc} differ too much"),

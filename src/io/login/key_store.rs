@@ -51,27 +51,37 @@ pub(super) fn read(file: &StoreFile, kind: StoreKind) -> Result<KeyStore, LoginF
         format!("run fctl as Flink's user, or name another file with -D {option}=FILE");
     let bytes = failure::read(name, path, &other_file)?;
 
-    let set_password = |variable: &str| format!("set {variable} to the plain password");
+    let set_password = |option: &str, variable: &str| {
+        if file.is_encrypted {
+            format!("set {variable} to the plain password")
+        } else if option == variable {
+            format!("correct {variable}")
+        } else {
+            format!("set the right one in {option} or in {variable}")
+        }
+    };
+    let key_help = set_password(&file.key_password_option, "$FCTL_KEY_PASSWORD");
     let convert = "convert it to PKCS#12 with keytool -importkeystore -deststoretype pkcs12";
     let (reason, help) = match parse(&bytes, file, kind) {
         Ok(store) if kind == StoreKind::Trust && store.trusted.is_empty() => (
             "it has no trusted certificate",
-            "add the certificate of the CA with keytool -importcert".to_owned(),
+            "add the certificate of the CA (to JKS and PKCS#12 with keytool -importcert)"
+                .to_owned(),
         ),
         Ok(store) if kind == StoreKind::Key && (store.key.is_none() || store.chain.is_empty()) => (
             "it has no private key with a certificate, or the key is encrypted PEM",
             format!("name a PKCS#12 or JKS file with both in {option}"),
         ),
         Ok(store) => return Ok(store),
-        Err(Unreadable::Password) => (password_text(file), set_password(variable)),
+        Err(Unreadable::Password) => (
+            password_text(file),
+            set_password(&file.password_option, variable),
+        ),
         Err(Unreadable::KeyPassword) if file.is_encrypted => (
             "MRS has encrypted the password of its key (security.ssl.encrypt.enabled)",
-            set_password("$FCTL_KEY_PASSWORD"),
+            key_help,
         ),
-        Err(Unreadable::KeyPassword) => (
-            "the password of its key is wrong",
-            set_password("$FCTL_KEY_PASSWORD"),
-        ),
+        Err(Unreadable::KeyPassword) => ("the password of its key is wrong", key_help),
         Err(Unreadable::Jceks) => ("fctl does not read the format JCEKS", convert.to_owned()),
         Err(Unreadable::Format) => (
             "it is damaged, or it is not JKS, PKCS#12 or PEM",
@@ -239,4 +249,57 @@ fn sha1(password: &str, parts: &[&[u8]]) -> [u8; HASH_BYTES] {
         hash.update(part);
     }
     hash.finalize().into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{StoreKind, Unreadable, parse};
+    use crate::flink::login::{Password, StoreFile};
+
+    /// The same key and certificate, written by `keytool`.
+    const STORES: [&[u8]; 2] = [
+        include_bytes!("../../../fixtures/logins/client.jks"),
+        include_bytes!("../../../fixtures/logins/client.p12"),
+    ];
+
+    fn with_password(password: &str) -> StoreFile {
+        StoreFile {
+            password: Some(Password(password.to_owned())),
+            ..StoreFile::default()
+        }
+    }
+
+    #[test]
+    fn both_formats_give_the_same_key() {
+        let read = |bytes| parse(bytes, &with_password("only-for-tests"), StoreKind::Key);
+        let [jks, pkcs12] = STORES.map(|bytes| read(bytes).expect("it is valid"));
+        assert!(jks.key.is_some());
+        assert_eq!((jks.key, jks.chain), (pkcs12.key, pkcs12.chain));
+
+        for bytes in STORES {
+            let wrong = parse(bytes, &with_password("another"), StoreKind::Key);
+            assert_eq!(wrong.err(), Some(Unreadable::Password));
+        }
+    }
+
+    #[test]
+    fn a_damaged_store_gives_no_other_key() {
+        // Without the password of the store, JKS has no hash that would show the damage first.
+        let only_key_password = StoreFile {
+            key_password: with_password("only-for-tests").password,
+            ..StoreFile::default()
+        };
+        let files = [only_key_password, with_password("only-for-tests")];
+
+        for (whole, file) in STORES.into_iter().zip(files) {
+            let key = |bytes: &[u8]| parse(bytes, &file, StoreKind::Key).ok()?.key;
+            let right_key = key(whole).expect("a key");
+            for index in 0..whole.len() {
+                let mut changed = whole.to_vec();
+                changed[index] ^= 0xff;
+                assert!(key(&changed).is_none_or(|key| key == right_key));
+                assert!(key(&whole[..index]).is_none());
+            }
+        }
+    }
 }

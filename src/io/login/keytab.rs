@@ -64,11 +64,11 @@ pub(super) fn choose(
     let named = named.join(", ");
     Err(match full_name.filter(|_| fitting.is_empty()) {
         Some(name) => LoginFailure::new(
-            format!("the keytab {path} has no key of {name}, but of {named}"),
+            format!("the keytab {path} has no key for {name}, only for {named}"),
             "name the right principal with --principal, or another keytab with --keytab",
         ),
         None => LoginFailure::new(
-            format!("the keytab {path} has keys of several principals: {named}"),
+            format!("the keytab {path} has keys for several principals: {named}"),
             "name one with --principal",
         ),
     })
@@ -101,7 +101,7 @@ mod tests {
         assert_eq!(chosen(Some("flink"), None), Ok("flink@A".to_owned()));
         assert_eq!(
             chosen(Some("flink"), Some("B")),
-            Err("the keytab k has no key of flink@B, but of flink/host@A, flink@A".to_owned())
+            Err("the keytab k has no key for flink@B, only for flink/host@A, flink@A".to_owned())
         );
         assert!(chosen(None, None).is_err_and(|text| text.contains("several principals")));
     }

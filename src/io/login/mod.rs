@@ -130,6 +130,7 @@ impl Logins {
             let hosts: Vec<&str> = servers.iter().map(|(host, _)| host.as_str()).collect();
 
             let login = ZooKeeperLogin::new(&input, tls, &hosts)?;
+            self.kerberos.check_time_left()?;
             if login.sasl().is_some() {
                 self.note_cache_that_java_cannot_read();
             }
@@ -242,6 +243,7 @@ fn krb5_file(options: &LoginOptions, identity: &Identity) -> Krb5File {
     let mut file = Krb5File {
         path: SYSTEM_KRB5_CONF.to_owned(),
         failure: None,
+        missing: None,
         default_cache: places.variable("KRB5CCNAME"),
     };
     if let Some(path) = places.variable("KRB5_CONFIG") {
@@ -254,6 +256,10 @@ fn krb5_file(options: &LoginOptions, identity: &Identity) -> Krb5File {
         _ => None,
     };
     let named = options.settings.krb5_files.iter().map(|f| places.find(f));
+    file.missing = named
+        .clone()
+        .next()
+        .filter(|path| !Path::new(path).is_file());
     let mut paths = named.chain(beside_keytab.map(|path| path.display().to_string()));
     let Some(path) = paths.find(|path| Path::new(path).is_file()) else {
         return file;

@@ -73,7 +73,10 @@ impl Places {
         ] {
             let Some(store) = store else { continue };
             store.path = self.find(&store.path);
-            store.password = password(variable).or(store.password.take());
+            if let Some(own) = password(variable) {
+                store.password = Some(own);
+                store.password_option = format!("${variable}");
+            }
             store.key_password = password("FCTL_KEY_PASSWORD").or(store.key_password.take());
         }
         settings

@@ -9,6 +9,7 @@ use zookeeper_client::{SaslError, SaslSession};
 
 /// A login with a Kerberos ticket.
 pub(super) struct Gssapi {
+    client: String,
     service: String,
     first_token: Vec<u8>,
     /// `None` after the last step. The lock only makes this type `Sync`.
@@ -18,6 +19,7 @@ pub(super) struct Gssapi {
 impl From<ServiceLogin> for Gssapi {
     fn from(login: ServiceLogin) -> Self {
         Self {
+            client: login.client,
             service: login.service,
             first_token: login.token,
             context: Mutex::new(Some(login.context)),
@@ -46,17 +48,15 @@ impl SaslSession for Gssapi {
             *state = Some(context);
             answer
         };
-        Ok(Some(
-            answer.map_err(|error| unproven(&self.service, &error.text))?,
-        ))
+        let (client, service) = (&self.client, &self.service);
+        let unproven = |error| {
+            LoginFailure::new(
+                format!("the server has not proven to {client} that it is {service} ({error})"),
+                "if the server offers only DIGEST-MD5, log in with a JAAS file instead of Kerberos",
+            )
+        };
+        Ok(Some(answer.map_err(unproven)?))
     }
-}
-
-fn unproven(identity: &str, reason: &str) -> LoginFailure {
-    LoginFailure::new(
-        format!("the server has not proven that it is {identity}: {reason}"),
-        "check that the address is that of the right ZooKeeper server",
-    )
 }
 
 /// A login with a name and a password. The password itself is not sent.
@@ -115,8 +115,13 @@ impl SaslSession for DigestMd5 {
             if field("rspauth") == Some(proof) {
                 return Ok(None);
             }
-            let reason = "it does not know the password";
-            return Err(unproven("a server of this cluster", reason).into());
+            return Err(Box::new(LoginFailure::new(
+                format!(
+                    "the server has not proven that it knows the password of {}",
+                    self.user
+                ),
+                "check that the address is that of the right ZooKeeper server",
+            )));
         }
 
         let Some(nonce) = field("nonce") else {

@@ -36,6 +36,8 @@ pub(crate) struct ZooKeeperLogin {
     failure: Option<LoginFailure>,
     /// The principal with which Flink logs in, if fctl has another one.
     flinks_principal: Option<String>,
+    /// Why the configuration has no login for ZooKeeper, and what to change.
+    absence: Option<LoginFailure>,
 }
 
 /// A login with SASL.
@@ -83,15 +85,21 @@ impl ZooKeeperLogin {
             ..Self::default()
         };
 
+        if input.is_chosen {
+            input.kerberos.principal()?;
+        }
         let sasl = choose_sasl(input).and_then(|sasl| {
             sasl.iter().try_for_each(|sasl| sasl.fetch_tickets(hosts))?;
             Ok(sasl)
         });
         match sasl {
-            Ok(sasl) => login.sasl = sasl.map(Arc::new),
-            Err(failure) if input.is_chosen => return Err(failure),
+            Ok(Some(sasl)) => login.sasl = Some(Arc::new(sasl)),
+            Ok(None) => login.absence = Some(explain_absence(input)),
             Err(failure) => {
-                note(failure_note(&failure));
+                // A login that the user has chosen may be meant for HDFS or YARN alone.
+                if settings.has_flinks_login || settings.jaas_file.is_some() {
+                    note(failure_note(&failure));
+                }
                 login.failure = Some(failure);
             }
         }
@@ -118,9 +126,7 @@ impl ZooKeeperLogin {
         }
 
         if settings.zookeeper.has_creator_acl {
-            note(LoginNote::Difference(format!(
-                "fctl is logged in as {own}, but Flink as {flinks}, and only the creator of a znode may use it"
-            )));
+            note(other_user_note(own, flinks));
         }
         self.flinks_principal = Some(flinks.clone());
     }
@@ -136,10 +142,22 @@ impl ZooKeeperLogin {
 
     /// As whom ZooKeeper knows fctl, for a finding about a znode that fctl may not read.
     pub(crate) fn user(&self) -> ZooKeeperUser {
+        if let (Some(own), Some(flinks)) = (self.user_name(), &self.flinks_principal) {
+            withdraw(&other_user_note(&own, flinks));
+        }
+        let absence = self
+            .absence
+            .clone()
+            .filter(|_| self.authorizations.is_empty());
+
         ZooKeeperUser {
             name: self.user_name(),
             flinks_name: self.flinks_principal.clone(),
-            failure: self.take_failure().map(|failure| failure.to_string()),
+            is_unchecked: self.sasl.is_none(),
+            failure: self
+                .take_failure()
+                .or(absence)
+                .map(|failure| failure.to_string()),
         }
     }
 
@@ -167,8 +185,10 @@ impl ZooKeeperLogin {
         let user = self.user_name().unwrap_or_default();
         match self.sasl.as_deref() {
             Some(Sasl::Password { jaas_file, .. }) => LoginFailure::new(
-                format!("the server refuses the password of {user}"),
-                format!("check username and password in {jaas_file}"),
+                format!("the server refuses the password of {user} (DIGEST-MD5)"),
+                format!(
+                    "check username and password in {jaas_file}; if the server offers only Kerberos, use a keytab"
+                ),
             ),
             Some(Sasl::Kerberos(kerberos, naming)) => {
                 let login = start_kerberos(kerberos, naming, host);
@@ -181,15 +201,16 @@ impl ZooKeeperLogin {
                 )
             }
             None => match self.take_failure() {
-                Some(failure) => failure.during("the server requires a login"),
+                Some(failure) => failure,
                 None if !self.authorizations.is_empty() => LoginFailure::new(
                     "the server does not accept the login of high-availability.zookeeper.client.authorization",
                     "check its scheme, or log in with a keytab or a JAAS file",
                 ),
-                None => LoginFailure::new(
-                    "the server requires a login, and the configuration has none for ZooKeeper",
-                    "repeat the -D options with which Flink was started, or add --keytab FILE or --ticket-cache",
-                ),
+                None => {
+                    let unknown = || LoginFailure::new("fctl has none", "add --keytab FILE");
+                    let absence = self.absence.clone().unwrap_or_else(unknown);
+                    absence.during("the server requires a login")
+                }
             },
         }
     }
@@ -197,6 +218,43 @@ impl ZooKeeperLogin {
 
 fn failure_note(failure: &LoginFailure) -> LoginNote {
     LoginNote::Difference(format!("fctl is not logged in to ZooKeeper: {failure}"))
+}
+
+fn other_user_note(own: &str, flinks: &str) -> LoginNote {
+    LoginNote::Difference(format!(
+        "fctl is logged in as {own}, but Flink as {flinks}, and only the creator of a znode may use it"
+    ))
+}
+
+/// Why Flink, with this configuration, would not log in with SASL.
+fn explain_absence(input: &ZooKeeperInput<'_>) -> LoginFailure {
+    let settings = &input.settings.zookeeper;
+    let Some(section) = &settings.section else {
+        return LoginFailure::new(
+            "zookeeper.sasl.disable turns the login off",
+            "remove that option, or add -D zookeeper.sasl.disable=false",
+        );
+    };
+
+    match (&input.settings.keytab, &settings.jaas_file) {
+        (Some(_), _) => LoginFailure::new(
+            format!(
+                "Flink does not use its keytab for ZooKeeper, because security.kerberos.login.contexts lacks {section}"
+            ),
+            format!("add {section} to that option, or add --keytab FILE"),
+        ),
+        (None, Some(file)) => LoginFailure::new(
+            format!(
+                "the JAAS file {} has no section {section}",
+                input.places.find(file)
+            ),
+            "add that section, or name the right one in zookeeper.sasl.login-context-name",
+        ),
+        (None, None) => LoginFailure::new(
+            "the configuration has no keytab, JAAS file or client.authorization for ZooKeeper",
+            "repeat the -D options with which Flink was started, or add --keytab FILE or --ticket-cache",
+        ),
+    }
 }
 
 /// The login that Flink's ZooKeeper client ends up with (`JaasModule`), or the one that the user

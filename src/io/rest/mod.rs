@@ -10,7 +10,7 @@ pub mod probe;
 mod standbys;
 mod task_managers;
 
-use super::http::{Client, json};
+use super::http::{Client, Unanswered, json};
 use crate::cluster::jobs::without_old_copies;
 use crate::cluster::reading::{CheckpointCounts, CheckpointRetention, Rest, RestJob, Tasks};
 use crate::flink::version::Version;
@@ -63,8 +63,15 @@ pub async fn ask(url: String, known: KnownAddresses, deadline: Duration) -> Rest
             let any_answer = super::http::get(&client, &url);
             match tokio::time::timeout_at(end, any_answer).await {
                 Ok(Ok(_)) => rest.alive = true,
-                Ok(Err(failure)) => rest.alive = failure.is_about_login,
-                Err(_) => {}
+                Ok(Err(Unanswered {
+                    login: Some(failure),
+                    ..
+                })) => {
+                    rest.alive = true;
+                    rest.error = Some(failure.message);
+                    rest.login_help = Some(failure.help);
+                }
+                _ => {}
             }
         }
         Err(_) => rest.error = Some(format!("no answer within {deadline:?}")),

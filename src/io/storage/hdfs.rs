@@ -131,12 +131,15 @@ impl Hdfs {
     }
 }
 
-/// Logs in before a reading begins, because the KDC has deadlines of its own. A failure is reported
-/// when the storage is opened.
-pub fn log_in(fs: &FileSystem, conf: &HadoopConf) {
-    if let Ok(Some(_)) = tickets(fs, conf) {
+/// Logs in before a reading begins, because the KDC has deadlines of its own.
+///
+/// # Errors
+/// Fails if HDFS requires Kerberos, and there is no login.
+pub fn log_in(fs: &FileSystem, conf: &HadoopConf) -> Result<(), LoginFailure> {
+    if tickets(fs, conf)?.is_some() {
         login::current().prepare_spnego(&super::safe_mode::web_urls(fs, conf));
     }
+    Ok(())
 }
 
 /// The login, with tickets for the NameNodes. `None` if this is no HDFS that requires Kerberos.
@@ -228,7 +231,7 @@ fn error_text(error: &HdfsError, namenodes: &str) -> String {
                 "StandbyException" => {
                     "the NameNode is a standby, and no other NameNode is active".to_owned()
                 }
-                "AccessControlException" => format!("permission denied: {cause}"),
+                "AccessControlException" => denial_text(cause),
                 _ => format!("{class_name}: {cause}"),
             }
         }
@@ -240,7 +243,8 @@ fn error_text(error: &HdfsError, namenodes: &str) -> String {
         format!("{namenodes}: connection refused")
     } else if text.contains("RPC listener disconnected") {
         format!(
-            "{namenodes}: the server closed the connection; it is not a NameNode, or it requires Kerberos"
+            "{namenodes}: the server closed the connection; it is not a NameNode, or it requires Kerberos, \
+             for which core-site.xml must set hadoop.security.authentication to kerberos"
         )
     } else if text.contains("All DataNodes failed") && login::current().kerberos.has_logged_in() {
         format!(
@@ -249,6 +253,18 @@ fn error_text(error: &HdfsError, namenodes: &str) -> String {
         )
     } else {
         format!("{namenodes}: {text}")
+    }
+}
+
+/// `cause` is the NameNode's: `Permission denied: user=etl, access=READ, inode="/flink":...`.
+fn denial_text(cause: &str) -> String {
+    let details = cause.trim_start_matches("Permission denied: ");
+    let kerberos = &login::current().kerberos;
+    match kerberos.has_logged_in().then(|| kerberos.principal()) {
+        Some(Ok(principal)) => format!(
+            "permission denied for {principal}: {details}; log in as Flink's user, or as a superuser of HDFS"
+        ),
+        _ => format!("permission denied: {details}"),
     }
 }
 

@@ -3,6 +3,7 @@
 use super::answers::text;
 use crate::cluster::yarn::Manager;
 use crate::config::hadoop_xml::{HadoopConf, SiteFile};
+use crate::io::login::{self, LoginFailure};
 use crate::io::{hadoop_web, http};
 use reqwest::StatusCode;
 use serde_json::Value;
@@ -69,6 +70,9 @@ pub(super) fn active_url(managers: &[Manager]) -> Result<&str, String> {
         return Ok(&active.web);
     }
 
+    let urls: Vec<String> = managers.iter().map(|manager| manager.web.clone()).collect();
+    check_login(&urls).map_err(|failure| failure.to_string())?;
+
     let states = managers.iter().map(|manager| match &manager.state {
         Some(state) => format!("{} is {state}", manager.web),
         None => {
@@ -81,6 +85,21 @@ pub(super) fn active_url(managers: &[Manager]) -> Result<&str, String> {
         "none of YARN's ResourceManagers is active: {}",
         states.join("; ")
     ))
+}
+
+/// Fails if one of these ResourceManagers has asked for a login, and fctl has no ticket for it.
+pub fn check_login(urls: &[String]) -> Result<(), LoginFailure> {
+    let logins = login::current();
+    let mut asking = urls
+        .iter()
+        .filter(|url| logins.spnego_servers.contains(url));
+    asking.try_for_each(|url| {
+        let step = format!("YARN's ResourceManager {url} requires a login");
+        logins
+            .negotiate(url)
+            .map(drop)
+            .map_err(|failure| failure.during(&step))
+    })
 }
 
 /// The configuration that a ResourceManager shows. It can differ from the files of this machine.

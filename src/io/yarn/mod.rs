@@ -6,6 +6,8 @@
 mod answers;
 mod managers;
 
+pub use managers::check_login;
+
 use self::answers::{
     elements, missing, parse_application, parse_attempts, parse_exit_code, required_text, text,
 };

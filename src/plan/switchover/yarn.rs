@@ -81,6 +81,13 @@ pub(super) fn attempts(input: &PlanInput<'_>, moves: &[Move]) -> CheckOutcome {
 
     let Some(attempt) = leader(input) else {
         let current = application.current();
+        if current.is_some_and(|current| current.state == "RUNNING" && current.container.is_empty())
+        {
+            return fail(format!(
+                "YARN shows the attempts of {} only to users with VIEW_APP, such as its owner {}, and only with SPNEGO",
+                application.id, application.user
+            ));
+        }
         return fail(format!(
             "no ApplicationMaster of {} leads {}: its latest attempt is {}",
             application.id,

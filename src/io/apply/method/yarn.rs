@@ -296,7 +296,7 @@ async fn kill_container(master: &ApplicationMaster, timeout: Duration) -> Result
             status if status.is_server_error() => unclear(format!("HTTP {status}")),
             status => refused(format!("HTTP {status}")),
         },
-        Err(failure) if failure.refused || failure.is_about_login => refused(failure.cause),
+        Err(failure) if failure.refused || failure.login.is_some() => refused(failure.cause),
         Err(failure) => unclear(failure.cause),
     }
 }
