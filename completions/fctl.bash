@@ -305,7 +305,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__cluster__subcmd__list)
-            opts="-D -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --fail-on --format --color --help"
+            opts="-D -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --fail-on --format --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -352,6 +352,14 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --keytab)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --principal)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1087,7 +1095,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__leader__subcmd__status)
-            opts="-D -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --format --fail-on --verbose --watch --for --audit-log --no-rest --job --component --role --host --raw --color --help"
+            opts="-D -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --format --fail-on --verbose --watch --for --audit-log --no-rest --job --component --role --host --raw --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1134,6 +1142,14 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --keytab)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --principal)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1181,7 +1197,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__leader__subcmd__switchover)
-            opts="-D -y -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --deep --dry-run --yes --force --candidate --component --method --via --yarn-command --exec --no-rest --pause --admin-port --cool-down --deadline --at --hook --audit-log --verbose --format --color --help"
+            opts="-D -y -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --dry-run --yes --force --candidate --component --method --via --yarn-command --exec --no-rest --pause --admin-port --cool-down --deadline --at --hook --audit-log --verbose --format --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1228,6 +1244,14 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --keytab)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --principal)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1317,7 +1341,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__check)
-            opts="-D -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --deep --only --min-age --no-rest --format --to --fail-on --verbose --color --help"
+            opts="-D -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --to --fail-on --verbose --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1364,6 +1388,14 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --keytab)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --principal)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1399,7 +1431,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__clean)
-            opts="-D -y -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --deep --only --min-age --no-rest --format --apply --yes --skip-trash --znodes --finished-apps --confirm --audit-log --color --help"
+            opts="-D -y -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --apply --yes --skip-trash --znodes --finished-apps --confirm --audit-log --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1446,6 +1478,14 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --keytab)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --principal)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1593,7 +1633,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__latest)
-            opts="-D -h --dir --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --submit --path --format --color --help"
+            opts="-D -h --dir --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --submit --path --format --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1647,6 +1687,14 @@ _fctl() {
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
+                --keytab)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --principal)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
                 --submit)
                     COMPREPLY=($(compgen -W "run yarn-application sql operator" -- "${cur}"))
                     return 0
@@ -1667,7 +1715,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__list)
-            opts="-D -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --deep --only --min-age --no-rest --format --tree --color --help"
+            opts="-D -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --tree --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1714,6 +1762,14 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --keytab)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --principal)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1741,7 +1797,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__repair)
-            opts="-D -y -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --deep --only --min-age --no-rest --format --apply --yes --keep-finished --to --force --backup --undo --audit-log --color --help"
+            opts="-D -y -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --apply --yes --keep-finished --to --force --backup --undo --audit-log --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1788,6 +1844,14 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --keytab)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --principal)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1881,7 +1945,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__snapshot)
-            opts="-D -o -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --deep --no-storage --no-rest --output --color --help"
+            opts="-D -o -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --no-storage --no-rest --output --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1928,6 +1992,14 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --keytab)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --principal)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1951,7 +2023,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__status)
-            opts="-D -v -o -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --deep --expect --deadline --fail-on --verbose --format --state --output --color --help"
+            opts="-D -v -o -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --expect --deadline --fail-on --verbose --format --state --output --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1998,6 +2070,14 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --keytab)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --principal)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;

@@ -54,6 +54,8 @@ complete -c fctl -n "__fish_fctl_using_subcommand status" -l app -d 'YARN applic
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand status" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand status" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l expect -d 'Name of a job that should run; can be given more than once' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l deadline -d 'Time limit of the whole command; what has not answered by then counts as unknown' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l fail-on -d 'Lowest severity that makes the exit code 1' -r -f -a "error\t'Only errors'
@@ -69,6 +71,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand status" -s o -l output -d 'Wri
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand status" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l deep -d 'Open every retained checkpoint, and check that its state files and its _metadata exist'
 complete -c fctl -n "__fish_fctl_using_subcommand status" -s v -l verbose -d 'Show everything, not only problems'
 complete -c fctl -n "__fish_fctl_using_subcommand status" -s h -l help -d 'Print help (see more with \'--help\')'
@@ -86,6 +89,8 @@ complete -c fctl -n "__fish_fctl_using_subcommand health" -l app -d 'YARN applic
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand health" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand health" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l expect -d 'Name of a job that should run; can be given more than once' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l deadline -d 'Time limit of the whole command; what has not answered by then counts as unknown' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l fail-on -d 'Lowest severity that makes the exit code 1' -r -f -a "error\t'Only errors'
@@ -101,6 +106,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand health" -s o -l output -d 'Wri
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand health" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l deep -d 'Open every retained checkpoint, and check that its state files and its _metadata exist'
 complete -c fctl -n "__fish_fctl_using_subcommand health" -s v -l verbose -d 'Show everything, not only problems'
 complete -c fctl -n "__fish_fctl_using_subcommand health" -s h -l help -d 'Print help (see more with \'--help\')'
@@ -220,6 +226,8 @@ complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcom
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l format -d 'Output format' -r -f -a "text\t'For people'
 json\t'One JSON object (schemas/report.v1.json)'
 jsonl\t'One JSON object for each thing, without the envelope'"
@@ -236,6 +244,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcom
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -s v -l verbose -d 'Show everything, not only problems'
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l watch -d 'Follow the cluster, and print a line for each change'
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l no-rest -d 'Do not ask the leader\'s REST API'
@@ -255,6 +264,8 @@ complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcom
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l candidate -d 'Refuse unless this JobManager is the next leader: a host, or a ZooKeeper session (0x...)' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l component -d 'Component whose leader is moved: dispatcher, resource_manager or rest_server' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l method -d 'How to make the leader step down [default: session, on YARN yarn]' -r -f -a "session\t'End its ZooKeeper session; the process stays up and becomes standby'
@@ -262,7 +273,7 @@ exec\t'Run your own command (--exec)'
 yarn\t'Let YARN fail the attempt of the ApplicationMaster; the next attempt leads (the default on YARN)'"
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l via -d 'How to reach YARN [default: what is possible, in this order]' -r -f -a "rest\t'Kill the leader\'s container over YARN\'s REST API, then close its ZooKeeper session; TaskManagers keep running'
 rpc\t'Ask YARN\'s ResourceManager to fail the attempt; the leader shuts down, and may stop TaskManagers'
-cli\t'Same as rpc, but with the `yarn` command, which supports Kerberos'"
+cli\t'Same as rpc, but with the `yarn` command, for a YARN with Kerberos and without SPNEGO'"
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l yarn-command -d 'The `yarn` command to run for --via cli' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l exec -d 'Command that makes the leader step down, for --method exec' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l pause -d 'How long to wait for the leader to step down if its REST API cannot be asked' -r
@@ -277,6 +288,7 @@ json\t'One JSON object (schemas/report.v1.json)'"
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l deep -d 'Open every retained checkpoint, and check that its state files and its _metadata exist'
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l dry-run -d 'Make all checks and show the plan, but change nothing'
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -s y -l yes -d 'Do not ask for confirmation'
@@ -319,6 +331,8 @@ complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subco
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l fail-on -d 'Lowest severity that makes the exit code 1' -r -f -a "error\t'Only errors'
 warning\t'Errors and warnings'
 info\t'All findings'
@@ -328,6 +342,7 @@ json\t'One JSON object (schemas/report.v1.json)'"
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from help" -f -a "list" -d 'List the clusters below the root znode, those with problems first'
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from help" -f -a "help" -d 'Print this message or the help of the given subcommand(s)'
@@ -356,6 +371,8 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l only -d 'Read only the pointers or only the files; the report lists the rest as skipped' -r -f -a "zookeeper\t'The pointers, without their files'
 storage\t'The files, without their pointers'"
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l min-age -d 'Younger files do not count as unreferenced, because their pointer may not be written yet' -r
@@ -364,6 +381,7 @@ json\t'One JSON object (schemas/report.v1.json)'"
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l deep -d 'Open every retained checkpoint, and check that its state files and its _metadata exist'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l no-rest -d 'Do not ask the leader\'s REST API'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l tree -d 'Show the directories as a tree'
@@ -382,6 +400,8 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l only -d 'Read only the pointers or only the files; the report lists the rest as skipped' -r -f -a "zookeeper\t'The pointers, without their files'
 storage\t'The files, without their pointers'"
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l min-age -d 'Younger files do not count as unreferenced, because their pointer may not be written yet' -r
@@ -395,6 +415,7 @@ never\t'No finding'"
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l deep -d 'Open every retained checkpoint, and check that its state files and its _metadata exist'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l no-rest -d 'Do not ask the leader\'s REST API'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -s v -l verbose -d 'Show everything, not only problems'
@@ -413,6 +434,8 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l only -d 'Read only the pointers or only the files; the report lists the rest as skipped' -r -f -a "zookeeper\t'The pointers, without their files'
 storage\t'The files, without their pointers'"
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l min-age -d 'Younger files do not count as unreferenced, because their pointer may not be written yet' -r
@@ -423,6 +446,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l deep -d 'Open every retained checkpoint, and check that its state files and its _metadata exist'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l no-rest -d 'Do not ask the leader\'s REST API'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l apply -d 'Carry out the plan'
@@ -445,6 +469,8 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l only -d 'Read only the pointers or only the files; the report lists the rest as skipped' -r -f -a "zookeeper\t'The pointers, without their files'
 storage\t'The files, without their pointers'"
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l min-age -d 'Younger files do not count as unreferenced, because their pointer may not be written yet' -r
@@ -458,6 +484,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l deep -d 'Open every retained checkpoint, and check that its state files and its _metadata exist'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l no-rest -d 'Do not ask the leader\'s REST API'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l apply -d 'Carry out the plan'
@@ -479,6 +506,8 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l submit -d 'How the job is submitted [default: detected]' -r -f -a "run\t'`flink run`, to a cluster that runs already'
 yarn-application\t'As an application of its own on YARN'
 sql\t'With the SQL client'
@@ -488,6 +517,7 @@ json\t'One JSON object (schemas/report.v1.json)'"
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l path -d 'Print only the path of the checkpoint, for scripts'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from scenarios" -l flink-version -d 'Flink version that reads the file, for example 1.17 or 1.17.2' -r
@@ -529,10 +559,13 @@ complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l app -d 'YARN appl
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
+complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -s o -l output -d 'File to write, or `-` for standard output' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
 never\t'Never'"
+complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l deep -d 'Open every retained checkpoint, and check that its state files and its _metadata exist'
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l no-storage -d 'Do not list the files in high-availability.storageDir'
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l no-rest -d 'Do not ask the leader\'s REST API'

@@ -102,12 +102,18 @@ impl Client {
         });
         let url = proxied.as_deref().unwrap_or(url);
 
-        let mut answer = self.send(url, request(&self.inner, url)).await?;
-        if self.is_hadoop && asks_for_spnego(&answer) {
-            login::current().spnego_servers.add(url);
-            answer = self.send(url, request(&self.inner, url)).await?;
-        }
-        self.check_let_in(url, &answer)?;
+        let logging_in = async {
+            let mut answer = self.send(url, request(&self.inner, url)).await?;
+            if self.is_hadoop && asks_for_spnego(&answer) {
+                login::current().spnego_servers.add(url);
+                answer = self.send(url, request(&self.inner, url)).await?;
+            }
+            self.check_let_in(url, &answer).map(|()| answer)
+        };
+        let answer = logging_in.await;
+        let failure = answer.as_ref().err().and_then(|error| error.login.as_ref());
+        login::current().web_failures.set(url, failure);
+        let answer = answer?;
 
         let status = answer.status();
         match read_body(answer).await {
@@ -120,7 +126,7 @@ impl Client {
         let logins = login::current();
         if self.is_hadoop && logins.spnego_servers.contains(url) {
             let token = logins.negotiate(url).map_err(|failure| {
-                Unanswered::of_login(&failure.during("it requires a Kerberos login (SPNEGO)"))
+                Unanswered::of_login(&failure.during("the server requires SPNEGO"))
             })?;
             request = request.header(AUTHORIZATION, token);
         }

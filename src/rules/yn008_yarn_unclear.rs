@@ -55,7 +55,11 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
     let Some(reason) = yarn.error.as_ref().filter(|_| !yarn.managers.is_empty()) else {
         return;
     };
-    if yarn.active().is_none() {
+    if let Some(help) = &yarn.login_help {
+        let effect = format!("the state of the application is not known ({reason})");
+        let message = Message::new("YARN does not let fctl in", effect);
+        findings.at(Severity::Warning, znode, message, help.as_str());
+    } else if yarn.active().is_none() {
         // For example `no ResourceManager is active: http://rm1:8088 is standby`.
         let states = reason
             .split_once(": ")

@@ -39,11 +39,8 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
     let component = subject.cluster.component("rest_server");
     let znode = component.map_or(&subject.cluster.namespace, |component| &component.znode);
     let message = Message::new(
-        format!(
-            "fctl cannot use the REST API of {} ({cause})",
-            authority(&rest.url)
-        ),
-        "the state of the jobs is not known",
+        format!("fctl cannot use the REST API of {}", authority(&rest.url)),
+        format!("the state of the jobs is not known ({cause})"),
     );
     findings.at(Severity::Warning, znode, message, help.as_str());
 }

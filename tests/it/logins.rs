@@ -76,6 +76,21 @@ fn a_plain_port_can_be_named_although_flink_uses_tls() {
 }
 
 #[test]
+fn status_is_not_ok_without_zookeeper() {
+    let storage = tempfile::tempdir().expect("a directory");
+    let directory = storage.path().display();
+    let options = format!("{TLS}high-availability.storageDir: file://{directory}\n");
+    let cluster = OpenCluster::new(&options, b"");
+
+    let run = fctl(["status"]).dir(cluster.dir.path()).run().exits(3);
+    assert!(run.stdout.is_empty(), "{run:#?}");
+    assert!(
+        run.stderr.contains("cannot use the trust store"),
+        "{run:#?}"
+    );
+}
+
+#[test]
 fn no_message_repeats_a_file_with_secrets() {
     let store = |name: &str| std::fs::read(root().join("fixtures/logins").join(name));
     let mut files = vec![

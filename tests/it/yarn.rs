@@ -57,10 +57,7 @@ fn resource_managers_that_do_not_tell() {
     let url = |rest: &Rest| format!("http://{}", rest.address());
     for (managers, words) in [
         (url(&page), "the answer is not JSON"),
-        (
-            url(&secured),
-            "HTTP 401 Unauthorized: it requires a Kerberos login (SPNEGO)",
-        ),
+        (url(&secured), "HTTP 401 Unauthorized"),
         (url(&odd), "the answer is not from a ResourceManager"),
         (
             format!("{},{}", url(&first), url(&second)),

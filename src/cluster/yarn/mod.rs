@@ -272,8 +272,11 @@ pub struct Yarn {
     /// True if the ResourceManagers require Kerberos.
     pub is_secured: bool,
     /// True if their web port asks for a Kerberos login. Without one, it lets no user change anything.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub has_spnego: bool,
+    /// What to change if `error` is about TLS or a login.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub login_help: Option<String>,
 }
 
 impl Yarn {

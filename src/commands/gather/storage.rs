@@ -159,8 +159,7 @@ pub(crate) fn gather_reachable(
 
     let error = match gather(access, options, host) {
         Ok(mut recovery) if recovery.reading.is_none() => {
-            let is_unreachable = |error: &Error| matches!(error, Error::Unreachable { .. });
-            let Some(index) = recovery.errors.iter().position(is_unreachable) else {
+            let Some(index) = recovery.errors.iter().position(Error::is_about_service) else {
                 return Ok(recovery);
             };
             recovery.errors.remove(index)
@@ -168,6 +167,11 @@ pub(crate) fn gather_reachable(
         Err(error @ Error::Unreachable { .. }) => error,
         recovery => return recovery,
     };
+
+    // ZooKeeper runs. Without it, the REST API would show an outage that does not exist.
+    if matches!(error, Error::Login { .. }) {
+        return Err(error);
+    }
     job_managers::blind(access, error).map(StorageReading::of)
 }
 
@@ -317,7 +321,12 @@ fn read_files(
     match read_store(access, options, reading, host) {
         Ok(files) => Ok(Some(files)),
         Err(error) if options.only.is_none() && reading.is_some() => {
-            unread.skip("storage", &error);
+            match &error {
+                Error::Login { message, help } => {
+                    unread.skip("storage", format!("{message}; {help}"))
+                }
+                other => unread.skip("storage", other),
+            }
             unread.errors.push(error);
             Ok(None)
         }

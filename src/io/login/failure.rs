@@ -64,7 +64,7 @@ pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 /// Something that the user should know about a login.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum LoginNote {
-    /// fctl does not log in as Flink does.
+    /// fctl does not log in as Flink does, or sees less for that reason.
     Difference(String),
     /// What fctl has used. It is shown with `-v`.
     Detail(String),
@@ -72,7 +72,7 @@ pub enum LoginNote {
 
 static NOTES: Mutex<Vec<LoginNote>> = Mutex::new(Vec::new());
 
-pub(super) fn note(note: LoginNote) {
+pub(crate) fn note(note: LoginNote) {
     let mut notes = lock(&NOTES);
     if !notes.contains(&note) {
         notes.push(note);

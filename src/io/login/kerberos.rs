@@ -3,7 +3,7 @@
 //! The library blocks while it waits for a KDC. So each call has a thread and a deadline of its own.
 
 use super::failure::{self, LoginFailure, LoginNote, lock, note};
-use super::kerberos_failure::{Attempt, KdcFailure};
+use super::kerberos_failure::{KdcFailure, TicketRequest};
 use super::keytab;
 use super::krb5_conf::Krb5Conf;
 use crate::io::runtime::{is_out_of_time, on_own_thread, within_limit};
@@ -311,7 +311,11 @@ impl Kerberos {
         format!("{service}@{}", realm_of_host.unwrap_or(realm(client)))
     }
 
-    fn attempt<'a>(&'a self, principal: Option<&'a str>, service: Option<&'a str>) -> Attempt<'a> {
+    fn attempt<'a>(
+        &'a self,
+        principal: Option<&'a str>,
+        service: Option<&'a str>,
+    ) -> TicketRequest<'a> {
         let default_realm = || self.conf().default_value("default_realm");
         let realm = principal.map(realm).or_else(default_realm);
         let realm = realm.unwrap_or_default();
@@ -321,7 +325,7 @@ impl Kerberos {
             (_, None) => "your ticket cache".to_owned(),
         };
 
-        Attempt {
+        TicketRequest {
             principal,
             service,
             means,

@@ -15,7 +15,7 @@ pub(super) enum KdcFailure {
 }
 
 /// What was tried.
-pub(super) struct Attempt<'a> {
+pub(super) struct TicketRequest<'a> {
     /// `None` until a ticket cache has been read.
     pub(super) principal: Option<&'a str>,
     /// `None` for the login itself.
@@ -27,7 +27,7 @@ pub(super) struct Attempt<'a> {
     pub(super) krb5_path: &'a str,
 }
 
-impl Attempt<'_> {
+impl TicketRequest<'_> {
     pub(super) fn explain(&self, failure: &KdcFailure) -> LoginFailure {
         let (kdc, file) = (self.kdc_text(), self.krb5_path);
         let cause = match failure {

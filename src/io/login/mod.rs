@@ -29,7 +29,7 @@ pub(crate) use zookeeper::{TLS_HELP, ZooKeeperLogin};
 
 use crate::flink::login::{LoginSettings, TlsSettings};
 use crate::io::runtime::side_by_side;
-use failure::note;
+pub(crate) use failure::note;
 use kerberos::{Identity, Kerberos, Krb5File};
 use std::path::Path;
 use std::sync::{Arc, LazyLock, OnceLock};
@@ -67,6 +67,7 @@ pub(crate) struct Logins {
     flink_tls: OnceLock<Result<Tls, LoginFailure>>,
     hadoop_tls: OnceLock<Result<Tls, LoginFailure>>,
     pub(crate) spnego_servers: web::SpnegoServers,
+    pub(crate) web_failures: web::WebFailures,
     /// The URL of YARN's proxy for the application, once Flink's own web port has refused fctl.
     pub(crate) rest_proxy: OnceLock<String>,
 }
@@ -103,6 +104,7 @@ impl Logins {
             flink_tls: OnceLock::new(),
             hadoop_tls: OnceLock::new(),
             spnego_servers: web::SpnegoServers::default(),
+            web_failures: web::WebFailures::default(),
             rest_proxy: OnceLock::new(),
         }
     }

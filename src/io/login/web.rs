@@ -5,7 +5,7 @@ use super::kerberos::Kerberos;
 use super::names;
 use super::tls::TlsService;
 use base64::Engine as _;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::Mutex;
 
 pub(super) static FLINK_TLS: TlsService = TlsService {
@@ -38,6 +38,29 @@ impl SpnegoServers {
 
     pub(crate) fn contains(&self, url: &str) -> bool {
         origin(url).is_some_and(|origin| lock(&self.0).contains(&origin))
+    }
+}
+
+/// Why the last request to a server did not get past TLS or the login, for each such server.
+#[derive(Debug, Default)]
+pub(crate) struct WebFailures(Mutex<HashMap<Option<String>, LoginFailure>>);
+
+impl WebFailures {
+    pub(crate) fn set(&self, url: &str, failure: Option<&LoginFailure>) {
+        match failure {
+            Some(failure) => lock(&self.0).insert(origin(url), failure.clone()),
+            None => lock(&self.0).remove(&origin(url)),
+        };
+    }
+
+    /// Fails if one of these servers has not let fctl in.
+    pub(crate) fn check(&self, urls: &[String]) -> Result<(), LoginFailure> {
+        let failures = lock(&self.0);
+        urls.iter()
+            .try_for_each(|url| match failures.get(&origin(url)) {
+                Some(failure) => Err(failure.clone().during(url)),
+                None => Ok(()),
+            })
     }
 }
 

@@ -3,6 +3,7 @@
 use crate::cluster::storage::FileSystem;
 use crate::config::hadoop_xml::{HadoopConf, NameNode};
 use crate::io::http;
+use crate::io::login::{self, LoginNote};
 use serde_json::Value;
 use std::time::Duration;
 
@@ -17,12 +18,12 @@ pub(super) struct NameNodes {
 pub(super) async fn ask_namenodes(urls: Vec<String>, deadline: Duration) -> NameNodes {
     let mut answer_of_standbys = NameNodes::default();
 
-    for url in urls {
-        let Ok(client) = http::hadoop_client(&url, deadline) else {
+    for url in &urls {
+        let Ok(client) = http::hadoop_client(url, deadline) else {
             continue;
         };
-        let status = read_bean(&client, &url, "NameNodeStatus");
-        let info = read_bean(&client, &url, "NameNodeInfo");
+        let status = read_bean(&client, url, "NameNodeStatus");
+        let info = read_bean(&client, url, "NameNodeInfo");
         let (Some(status), Some(info)) = futures::join!(status, info) else {
             continue;
         };
@@ -38,6 +39,11 @@ pub(super) async fn ask_namenodes(urls: Vec<String>, deadline: Duration) -> Name
         if is_in_safe_mode == Some(true) {
             answer_of_standbys.is_in_safe_mode = Some(true);
         }
+    }
+
+    if let Err(failure) = login::current().web_failures.check(&urls) {
+        let text = format!("fctl cannot see whether HDFS is in safe mode or full: {failure}");
+        login::note(LoginNote::Difference(text));
     }
     answer_of_standbys
 }

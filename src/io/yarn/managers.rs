@@ -87,19 +87,10 @@ pub(super) fn active_url(managers: &[Manager]) -> Result<&str, String> {
     ))
 }
 
-/// Fails if one of these ResourceManagers has asked for a login, and fctl has no ticket for it.
+/// Fails if TLS or the login has kept fctl from one of these ResourceManagers.
 pub fn check_login(urls: &[String]) -> Result<(), LoginFailure> {
-    let logins = login::current();
-    let mut asking = urls
-        .iter()
-        .filter(|url| logins.spnego_servers.contains(url));
-    asking.try_for_each(|url| {
-        let step = format!("YARN's ResourceManager {url} requires a login");
-        logins
-            .negotiate(url)
-            .map(drop)
-            .map_err(|failure| failure.during(&step))
-    })
+    let checked = login::current().web_failures.check(urls);
+    checked.map_err(|failure| failure.during("cannot read YARN's ResourceManager"))
 }
 
 /// The configuration that a ResourceManager shows. It can differ from the files of this machine.

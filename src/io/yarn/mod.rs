@@ -101,7 +101,9 @@ async fn ask_once(question: Question) -> Yarn {
     let active = match active_url(&yarn.managers) {
         Ok(url) => url.to_owned(),
         Err(reason) => {
-            yarn.error = Some(reason);
+            let failure = check_login(&question.managers).err();
+            yarn.login_help = failure.as_ref().map(|failure| failure.help.clone());
+            yarn.error = Some(failure.map_or(reason, |failure| failure.message));
             return yarn;
         }
     };
