@@ -162,6 +162,7 @@ mod st019_unknown_upgrade;
 mod store;
 mod subject;
 mod unread_options;
+mod weaken;
 mod wrapped_values;
 mod xf001_shared_namespace;
 mod xf002_split_masters;
@@ -440,14 +441,7 @@ pub fn run(subject: &Subject<'_>, selection: &Selection) -> Vec<Diagnostic> {
         }
     }
     findings::adapt_to_missing_files(subject.target.completeness, &mut diagnostics);
-    ky019_doubtful_flink_version::silence(subject, &mut diagnostics);
-    cf007_nested_block::silence(subject.config, &mut diagnostics);
-    cf019_unread_values::silence(subject, &mut diagnostics);
-    explained::silence(subject, &mut diagnostics);
-    unread_options::silence(subject, &mut diagnostics);
-    old_files::silence(subject, &mut diagnostics);
-    less_costly::soften(subject, &mut diagnostics);
-    cf013_unread_file::soften_others(subject, &mut diagnostics);
+    weaken::remove_or_soften(subject, &mut diagnostics);
     for rule in RULES {
         if let Check::Findings(check) = rule.check {
             check(subject, &|rule| selection.takes(rule), &mut diagnostics);
@@ -462,16 +456,6 @@ pub fn run(subject: &Subject<'_>, selection: &Selection) -> Vec<Diagnostic> {
             .then(a.rule.cmp(b.rule))
     });
     diagnostics
-}
-
-/// True for findings about lines that people copy into several configurations. A finding about an
-/// object of Kubernetes belongs to this object.
-pub fn can_be_merged(rule_id: &str) -> bool {
-    let is_about_object = ["KY009", "KY010", "KY012", "KY013"].contains(&rule_id);
-    let is_about_line = ["CF", "CP", "KY", "RS"]
-        .iter()
-        .any(|front| rule_id.starts_with(front));
-    is_about_line && !is_about_object
 }
 
 /// Runs every rule about clusters. The worst findings come first.

@@ -2,11 +2,20 @@
 //! service, for example. Its finding is reported once, at the first place.
 
 use crate::report::{Diagnostic, FindingLocation, Label, Report};
-use crate::rules::can_be_merged;
 use std::collections::HashMap;
 
 /// At most this many further places are kept for one finding.
 const MAX_PLACES: usize = 20;
+
+/// True for findings about lines that people copy into several configurations. A finding about an
+/// object of Kubernetes belongs to this object.
+fn can_be_merged(rule_id: &str) -> bool {
+    let is_about_object = ["KY009", "KY010", "KY012", "KY013"].contains(&rule_id);
+    let is_about_line = ["CF", "CP", "KY", "RS"]
+        .iter()
+        .any(|front| rule_id.starts_with(front));
+    is_about_line && !is_about_object
+}
 
 /// The findings of one configuration in a file.
 pub(super) struct PartOfFile<'a> {

@@ -1,0 +1,20 @@
+//! The steps that remove or soften findings after all rules have checked a file.
+
+use super::subject::Subject;
+use super::{
+    cf007_nested_block, cf013_unread_file, cf019_unread_values, explained,
+    ky019_doubtful_flink_version, less_costly, old_files, unread_options,
+};
+use crate::report::Diagnostic;
+
+/// Removes the findings that another finding explains, and softens those that cost less in this file.
+pub(super) fn remove_or_soften(subject: &Subject<'_>, findings: &mut Vec<Diagnostic>) {
+    ky019_doubtful_flink_version::silence(subject, findings);
+    cf007_nested_block::silence(subject.config, findings);
+    cf019_unread_values::silence(subject, findings);
+    explained::silence(subject, findings);
+    unread_options::silence(subject, findings);
+    old_files::silence(subject, findings);
+    less_costly::soften(subject, findings);
+    cf013_unread_file::soften_others(subject, findings);
+}
