@@ -305,6 +305,9 @@ pub struct Rest {
     /// milliseconds; 0 means that no checkpoint is taken while a source catches up.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backlog_interval_ms: Option<i64>,
+    /// The names of the options in which `/jobmanager/config` shows a password.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub options_with_password: Vec<String>,
     pub jobs: Vec<RestJob>,
 }
 

@@ -279,3 +279,11 @@ impl Finding<'_> {
         self
     }
 }
+
+/// Sorts findings in the order of the file. At one place, the worst comes first.
+pub(super) fn sort_by_place(findings: &mut [Diagnostic]) {
+    findings.sort_by_key(|finding| {
+        let start = finding.site.span().map(|span| span.start);
+        (start, std::cmp::Reverse(finding.severity), finding.rule)
+    });
+}

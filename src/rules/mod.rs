@@ -140,6 +140,12 @@ mod se001_creator_without_login;
 mod se002_open_znodes;
 mod se004_half_a_login;
 mod se005_expiring_login;
+mod se006_unshaded_zookeeper_class;
+mod se007_tls_without_netty;
+mod se008_ignored_server_principal;
+mod se009_disabled_cipher;
+mod se010_unused_zookeeper_login;
+mod se011_published_password;
 mod selection;
 mod st001_dangling_graph_pointer;
 mod st002_dangling_checkpoint_pointer;
@@ -216,6 +222,7 @@ mod zk028_dead_standby;
 mod zk029_slow_checkpoints;
 mod zk030_job_restarts;
 mod zk031_locked_rest_api;
+mod zookeeper_client;
 
 pub use cluster_rule::{ClusterRule, Evidence, Relevance, Topic};
 pub use cost::cost_rank;
@@ -348,6 +355,12 @@ pub static RULES: &[&Rule] = &[
     &se002_open_znodes::RULE,
     &se004_half_a_login::RULE,
     &se005_expiring_login::RULE,
+    &se006_unshaded_zookeeper_class::RULE,
+    &se007_tls_without_netty::RULE,
+    &se008_ignored_server_principal::RULE,
+    &se009_disabled_cipher::RULE,
+    &se010_unused_zookeeper_login::RULE,
+    &se011_published_password::RULE,
     &st001_dangling_graph_pointer::RULE,
     &st002_dangling_checkpoint_pointer::RULE,
     &st003_orphan_files::RULE,
@@ -448,13 +461,7 @@ pub fn run(subject: &Subject<'_>, selection: &Selection) -> Vec<Diagnostic> {
         }
     }
     findings::keep_worst(&mut diagnostics);
-    let place = |d: &Diagnostic| d.site.span().map_or((0, 0), |span| (1, span.start));
-    diagnostics.sort_by(|a, b| {
-        place(a)
-            .cmp(&place(b))
-            .then(b.severity.cmp(&a.severity))
-            .then(a.rule.cmp(b.rule))
-    });
+    findings::sort_by_place(&mut diagnostics);
     diagnostics
 }
 

@@ -149,7 +149,7 @@ fn realm(home: &Path) -> String {
 }
 
 /// A program of Kerberos, which may not be on the path of users.
-fn command(home: &Path, program: &str) -> Command {
+pub(crate) fn command(home: &Path, program: &str) -> Command {
     let path = std::env::var("PATH").expect("a path");
     let mut command = Command::new("env");
     command
@@ -160,7 +160,7 @@ fn command(home: &Path, program: &str) -> Command {
     command
 }
 
-fn run(home: &Path, program: &str, args: &[&str]) {
+pub(crate) fn run(home: &Path, program: &str, args: &[&str]) {
     let output = command(home, program).args(args).output();
     let output = output.expect("env runs");
     let said = String::from_utf8_lossy(&output.stderr).into_owned();

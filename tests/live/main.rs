@@ -5,6 +5,7 @@
 #![expect(clippy::print_stdout, reason = "what was seen is the result of a run")]
 
 mod chroots;
+mod ciphers;
 mod claims;
 mod damage;
 mod damage_hdfs;
@@ -36,6 +37,7 @@ mod outages;
 mod past;
 mod play;
 mod proxy;
+mod published_passwords;
 mod refusals;
 mod repairs;
 mod replaced;
@@ -68,3 +70,4 @@ mod yarn_rules;
 mod yarn_session;
 mod yarn_soak;
 mod zk;
+mod zookeeper_flags;

@@ -19,7 +19,7 @@ use std::process::Command;
 const RELEASES: &str = "1.12.5 1.17.2 1.20.5 2.3.0";
 
 /// Errors that are not about a start, or about something that `Starts.java` does not ask.
-const OTHER_ERRORS: [&str; 17] = [
+const OTHER_ERRORS: [&str; 19] = [
     // Only clients read it.
     "for `execution.target`",
     // The processes start without an option, for example without high availability.
@@ -37,6 +37,9 @@ const OTHER_ERRORS: [&str; 17] = [
     "of a JVM",
     "KY015",
     "Java takes",
+    // The ZooKeeper client fails, which `Starts.java` does not start.
+    "SE006",
+    "SE007",
     // The file system refuses the path, or it is another directory than people think. Here is no file system.
     "HA008",
     // The Kubernetes API server refuses the name.

@@ -98,6 +98,8 @@ async fn read_details(
     };
     rest.cache_ms = options.cache_ms;
     rest.backlog_interval_ms = options.backlog_interval_ms;
+    rest.options_with_password
+        .clone_from(&options.with_password);
 
     let leader = standbys::LeaderSettings {
         url: &base,

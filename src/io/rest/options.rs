@@ -1,6 +1,7 @@
 //! Reads the options of the leader that change what its answers mean.
 
 use crate::config::value::{DurationGrammar, parse_duration};
+use crate::flink::sensitive;
 use crate::flink::version::Version;
 use crate::io::http::{Client, json};
 use serde_json::Value;
@@ -21,6 +22,8 @@ pub(super) struct LeaderOptions {
     pub(super) ha: HaOptions,
     /// True if the processes of the cluster use TLS among themselves.
     pub(super) has_internal_tls: bool,
+    /// The names of the options in which the leader shows a password.
+    pub(super) with_password: Vec<String>,
 }
 
 /// The options that tell a JobManager which cluster it belongs to.
@@ -88,7 +91,13 @@ fn leader_options(entries: &Value, version: Option<Version>) -> LeaderOptions {
         heartbeat_interval_ms: millis("heartbeat.interval"),
         ha: HaOptions::of_entries(entries),
         has_internal_tls: internal_tls.is_some_and(|value| value.eq_ignore_ascii_case("true")),
+        with_password: sensitive::options_with_password(keys_and_values(entries)),
     }
+}
+
+fn keys_and_values(entries: &Value) -> impl Iterator<Item = (&str, &str)> {
+    let entries = entries.as_array().into_iter().flatten();
+    entries.filter_map(|entry| Some((entry["key"].as_str()?, entry["value"].as_str()?)))
 }
 
 #[cfg(test)]
