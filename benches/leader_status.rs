@@ -13,6 +13,7 @@ mod jars;
 #[path = "../tests/live/machine.rs"]
 #[expect(dead_code, reason = "the live suite uses the rest")]
 mod machine;
+mod pairs;
 #[expect(dead_code, reason = "the live suite submits other jobs too")]
 #[path = "../tests/live/submit.rs"]
 mod submit;
@@ -23,9 +24,7 @@ mod zk;
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
 use std::process::{Command, Stdio};
-use std::time::{Duration, Instant};
-
-const ROUNDS: usize = 30;
+use std::time::Duration;
 
 fn main() {
     let args: Vec<String> = std::env::args().collect();
@@ -70,43 +69,7 @@ fn main() {
     }
     // Servers that have just started compile what they run: for half a minute the figures say nothing.
     std::thread::sleep(Duration::from_secs(30));
-    report(&mut status, &mut others);
-}
-
-/// Pairs of runs, fctl and another, the order changed each round; prints medians and their ratio for each pair.
-fn report(own: &mut Command, others: &mut [(&str, Command)]) {
-    let timed = |command: &mut Command| {
-        let start = Instant::now();
-        let status = command.stdout(Stdio::null()).status().expect("it runs");
-        assert!(status.success(), "a run failed");
-        start.elapsed()
-    };
-    for (name, other) in others {
-        let [mut fctl, mut peer] = [const { Vec::new() }; 2];
-        for round in 0..ROUNDS {
-            if round % 2 == 0 {
-                fctl.push(timed(own));
-                peer.push(timed(other));
-            } else {
-                peer.push(timed(other));
-                fctl.push(timed(own));
-            }
-        }
-        let (fctl, peer) = (ms(median(fctl)), ms(median(peer)));
-        println!(
-            "fctl {fctl:.2} ms, {name} {peer:.2} ms: fctl takes {:.2} times as long",
-            fctl / peer
-        );
-    }
-}
-
-fn median(mut times: Vec<Duration>) -> Duration {
-    times.sort();
-    times[times.len() / 2]
-}
-
-fn ms(time: Duration) -> f64 {
-    time.as_secs_f64() * 1000.0
+    pairs::report(&mut status, &mut others);
 }
 
 /// Opens a session, reads the namespace level by level, closes the session. `how` is `nodes`, a request for each read

@@ -64,6 +64,15 @@ fn a_login_that_the_user_has_chosen_must_work() {
     let cluster = OpenCluster::new("", b"text");
     let run = cluster.leader_status(&["--keytab", "login"]).run().exits(3);
     assert!(run.stderr.contains("login is not a keytab"), "{run:#?}");
+
+    let run = cluster
+        .leader_status(&["--principal", "ops"])
+        .run()
+        .exits(3);
+    assert!(
+        run.stderr.contains("--principal needs a keytab"),
+        "{run:#?}"
+    );
 }
 
 #[test]

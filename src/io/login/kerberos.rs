@@ -37,8 +37,8 @@ pub(super) enum Identity {
     },
     /// A ticket that exists already. `None` for the default cache of the user.
     TicketCache(Option<String>),
-    /// Flink has no keytab, and may not use a ticket.
-    Missing,
+    /// There is no login, for this reason.
+    Missing(LoginFailure),
 }
 
 /// Which `krb5.conf` the library reads.
@@ -267,10 +267,7 @@ impl Kerberos {
                 choose(principal.as_deref().or(preferred)).map(Some)
             }
             Identity::TicketCache(_) => Ok(None),
-            Identity::Missing => Err(LoginFailure::new(
-                "the configuration has no keytab, and security.kerberos.login.use-ticket-cache is false",
-                "repeat the -D options with which Flink was started, or add --keytab FILE or --ticket-cache",
-            )),
+            Identity::Missing(reason) => Err(reason.clone()),
         }
     }
 
@@ -283,7 +280,7 @@ impl Kerberos {
                 (Some(format!("FILE:{path}")), Some(cache))
             }
             Identity::TicketCache(cache) => (None, cache.clone()),
-            Identity::Missing => (None, None),
+            Identity::Missing(_) => (None, None),
         };
         TicketSource {
             principal,

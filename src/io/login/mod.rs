@@ -234,8 +234,16 @@ fn identity(options: &LoginOptions) -> Identity {
             principal: options.principal.clone().or(settings.principal.clone()),
             preferred: None,
         },
+        // The ticket of the user may be that of somebody else.
+        (None, None) if options.principal.is_some() => Identity::Missing(LoginFailure::new(
+            "--principal needs a keytab, and the configuration has none",
+            "add --keytab FILE, or use --ticket-cache instead",
+        )),
         (None, None) if settings.uses_ticket_cache => Identity::TicketCache(None),
-        (None, None) => Identity::Missing,
+        (None, None) => Identity::Missing(LoginFailure::new(
+            "the configuration has no keytab, and security.kerberos.login.use-ticket-cache is false",
+            "repeat the -D options with which Flink was started, or add --keytab FILE or --ticket-cache",
+        )),
     }
 }
 
