@@ -3,7 +3,8 @@
 use crate::fctl::run as fctl;
 use crate::hdfs::Hdfs;
 use crate::jars;
-use crate::machine::{Dir, OPENS, Process, java, port, wait};
+use crate::machine::{OPENS, Process, java, port, wait};
+use crate::secure::kdc::{Kdc, REALM};
 use crate::sites::{LOG4J, at, properties};
 use std::net::TcpStream;
 use std::path::Path;
@@ -16,59 +17,44 @@ const LIFE: &str = "20s";
 
 /// Both servers; they end with this value.
 struct Realm {
-    dir: Dir,
+    _namenode: Process,
+    kdc: Kdc,
     /// `hdfs://localhost:PORT`.
     hdfs: String,
-    _servers: [Process; 2],
 }
 
 impl Realm {
     fn start() -> Self {
-        let dir = Dir::new("kerberos");
-        let home = dir.path();
-        let kdc = port();
-        let text = format!(
-            "[libdefaults]\n default_realm = FCTL.TEST\n dns_lookup_realm = false\n dns_lookup_kdc = false\n rdns = false\n \
-             udp_preference_limit = 1\n clockskew = 1\n[realms]\n FCTL.TEST = {{\n  kdc = 127.0.0.1:{kdc}\n }}\n"
-        );
-        std::fs::write(home.join("krb5.conf"), text).expect("a file");
-        let text = format!(
-            "[kdcdefaults]\n kdc_listen = 127.0.0.1:{kdc}\n kdc_tcp_listen = 127.0.0.1:{kdc}\n[realms]\n FCTL.TEST = {{\n  \
-             database_name = {0}/principal\n  key_stash_file = {0}/stash\n }}\n",
-            home.display()
-        );
-        std::fs::write(home.join("kdc.conf"), text).expect("a file");
-        run(home, "kdb5_util", &["create", "-s", "-P", "master"]);
-        for name in ["hdfs/localhost", "HTTP/localhost", "flink"] {
-            let principal = format!("addprinc -randkey -maxlife {LIFE} {name}");
-            run(home, "kadmin.local", &["-q", &principal]);
-            let key = format!("ktadd -k {}/keytab {name}", home.display());
-            run(home, "kadmin.local", &["-q", &key]);
+        let kdc = Kdc::start_with(REALM, &["clockskew = 1"]);
+        let home = kdc.dir();
+        let principals = ["hdfs/localhost", "HTTP/localhost", "flink"];
+        kdc.new_keytab("keytab", &principals);
+        for name in principals {
+            kdc.limit_ticket_life(name, LIFE);
         }
-        let kerberos = Process::start(command(home, "krb5kdc").arg("-n"), home.join("kdc.log"));
-        let opens = |port: u16| move || TcpStream::connect(("127.0.0.1", port)).ok();
-        wait("the KDC", Duration::from_secs(10), opens(kdc));
 
         let namenode = port();
         let hdfs = format!("hdfs://localhost:{namenode}");
         configure(home, &hdfs);
-        let mut formatting = server(home);
+        let mut formatting = server(&kdc);
         let formatted = formatting.args(["-format", "-nonInteractive"]).output();
         let formatted = formatted.expect("java runs");
         let said = String::from_utf8_lossy(&formatted.stderr).into_owned();
         assert!(formatted.status.success(), "namenode -format: {said}");
-        let serving = Process::start(&mut server(home), home.join("nn.log"));
-        wait("the NameNode", Duration::from_secs(60), opens(namenode));
+        let serving = Process::start(&mut server(&kdc), home.join("nn.log"));
+        wait("the NameNode", Duration::from_secs(60), || {
+            TcpStream::connect(("127.0.0.1", namenode)).ok()
+        });
         Self {
-            dir,
+            _namenode: serving,
+            kdc,
             hdfs,
-            _servers: [kerberos, serving],
         }
     }
 
     /// Logs in with Flink's classes and asks HDFS again and again; the configuration is in the directory of this name.
     fn login(&self, name: &str, login: &str) -> Process {
-        let home = self.dir.path();
+        let home = self.kdc.dir();
         let conf = home.join(format!("conf-{name}"));
         std::fs::create_dir_all(&conf).expect("a directory");
         for file in ["core-site.xml", "hdfs-site.xml"] {
@@ -80,7 +66,7 @@ impl Realm {
         let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/live/Login.java");
         let mut java = java("192m");
         java.args(OPENS)
-            .arg(realm(home))
+            .arg(self.kdc.java_option())
             .args(["-cp", &format!("{}:{jars}", conf.display())])
             .arg(source)
             .arg(&conf)
@@ -92,7 +78,7 @@ impl Realm {
 
     /// The rules that `fctl validate` finds in the configuration of a login.
     fn found(&self, name: &str) -> Vec<String> {
-        let conf = self.dir.path().join(format!("conf-{name}"));
+        let conf = self.kdc.dir().join(format!("conf-{name}"));
         let conf = conf.to_str().expect("UTF-8");
         fctl(&["validate", "--format", "json", conf]).rules()
     }
@@ -134,48 +120,24 @@ fn configure(home: &Path, hdfs: &str) {
     std::fs::write(conf.join("log4j.properties"), LOG4J).expect("a file");
 }
 
-fn server(home: &Path) -> Command {
+fn server(kdc: &Kdc) -> Command {
+    let home = kdc.dir();
     let path = format!("{}/conf:{}", home.display(), Hdfs::class_path());
     let mut command = java("192m");
     command
-        .arg(realm(home))
+        .arg(kdc.java_option())
         .arg(format!("-Dhadoop.home.dir={}", home.display()))
         .args(["-cp", &path, NAMENODE]);
     command
-}
-
-fn realm(home: &Path) -> String {
-    format!("-Djava.security.krb5.conf={}/krb5.conf", home.display())
-}
-
-/// A program of Kerberos, which may not be on the path of users.
-pub(crate) fn command(home: &Path, program: &str) -> Command {
-    let path = std::env::var("PATH").expect("a path");
-    let mut command = Command::new("env");
-    command
-        .arg(format!("PATH={path}:/usr/sbin:/sbin"))
-        .arg(program)
-        .env("KRB5_CONFIG", home.join("krb5.conf"))
-        .env("KRB5_KDC_PROFILE", home.join("kdc.conf"));
-    command
-}
-
-pub(crate) fn run(home: &Path, program: &str, args: &[&str]) {
-    let output = command(home, program).args(args).output();
-    let output = output.expect("env runs");
-    let said = String::from_utf8_lossy(&output.stderr).into_owned();
-    assert!(output.status.success(), "{program} {args:?}: {said}");
 }
 
 #[test]
 #[ignore = "needs Flink, Hadoop and a KDC: tests/run live"]
 fn without_a_keytab_flink_loses_hdfs_when_the_ticket_ends() {
     let realm = Realm::start();
-    let home = realm.dir.path();
+    let home = realm.kdc.dir();
     let keytab = home.join("keytab");
     let keytab = keytab.to_str().expect("UTF-8");
-    let ticket = home.join("ticket");
-    let ticket = ticket.to_str().expect("UTF-8");
     let by_keytab = realm.login(
         "keytab",
         &format!(
@@ -188,7 +150,7 @@ fn without_a_keytab_flink_loses_hdfs_when_the_ticket_ends() {
     };
     // If the JVM is slower than that, the ticket has ended before the first question.
     let mut logins = (0..5).map(|_| {
-        run(home, "kinit", &["-k", "-t", keytab, "-c", ticket, "flink"]);
+        realm.kdc.kinit("ticket", Path::new(keytab), "flink");
         let _ = std::fs::remove_file(home.join("ticket.log"));
         let by_ticket = realm.login("ticket", "");
         let has_answer = wait("an answer", Duration::from_secs(120), || {

@@ -45,6 +45,7 @@ mod results;
 mod s3;
 mod s3_server;
 mod scenarios;
+mod secure;
 mod sessions;
 mod sites;
 mod soak;
