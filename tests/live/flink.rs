@@ -37,6 +37,19 @@ pub(crate) struct Setup {
     /// Answers about checkpoints are as old as with Flink's defaults: up to 3 s. Otherwise the tests would wait that long for
     /// each checkpoint.
     pub(crate) default_cache: bool,
+    /// Environment variables of every process, for example `KRB5CCNAME`.
+    pub(crate) env: Vec<(&'static str, String)>,
+    /// Set if the REST API uses TLS.
+    pub(crate) rest_tls: Option<RestTls>,
+}
+
+/// The PEM files with which a test asks a REST API that uses TLS.
+#[derive(Debug)]
+pub(crate) struct RestTls {
+    pub(crate) authority: PathBuf,
+    pub(crate) key_and_certificate: PathBuf,
+    /// A name in the server's certificate. The request goes to 127.0.0.1 in any case.
+    pub(crate) host: &'static str,
 }
 
 /// Hadoop for Flink.
@@ -127,8 +140,26 @@ impl Cluster {
         wait(
             &format!("JobManager {index}"),
             Duration::from_secs(90),
-            || get(self.rest[index], "/overview"),
+            || self.get(self.rest[index], "/overview"),
         );
+    }
+
+    /// `GET path` from the REST API on this port, as JSON.
+    pub(crate) fn get(&self, port: u16, path: &str) -> Option<serde_json::Value> {
+        let Some(tls) = &self.setup.rest_tls else {
+            return get(port, path);
+        };
+
+        let output = Command::new("curl")
+            .args(["--silent", "--fail", "--max-time", "10", "--noproxy", "*"])
+            .args(["--resolve", &format!("{}:{port}:127.0.0.1", tls.host)])
+            .arg("--cacert")
+            .arg(&tls.authority)
+            .arg("--cert")
+            .arg(&tls.key_and_certificate)
+            .arg(format!("https://{}:{port}{path}", tls.host))
+            .output();
+        serde_json::from_slice(&output.expect("curl runs").stdout).ok()
     }
 
     /// Major and minor number of the release.
@@ -211,7 +242,9 @@ impl Cluster {
                 "-Dlog4j.configurationFile=file:{}",
                 log4j.display()
             ))
+            .args(self.java_options())
             .args(["-cp", &self.class_path()])
+            .envs(self.setup.env.iter().cloned())
             .env("FLINK_CONF_DIR", conf);
         if let Some(hadoop) = &self.setup.hadoop {
             command
@@ -219,6 +252,18 @@ impl Cluster {
                 .env("HADOOP_USER_NAME", hadoop.user);
         }
         command
+    }
+
+    /// What Flink's start scripts take from the configuration for the command line of every JVM.
+    fn java_options(&self) -> impl Iterator<Item = &str> {
+        let options = self
+            .setup
+            .extra
+            .lines()
+            .filter_map(|line| line.split_once(": "));
+        options
+            .filter(|(key, _)| ["env.java.opts", "env.java.opts.all"].contains(key))
+            .flat_map(|(_, value)| value.split_whitespace())
     }
 
     fn class_path(&self) -> String {
@@ -293,7 +338,10 @@ impl Cluster {
 
     /// How many TaskManagers the leader knows.
     fn registered(&self) -> Option<i64> {
-        let overview = self.rest.iter().find_map(|rest| get(*rest, "/overview"))?;
+        let overview = self
+            .rest
+            .iter()
+            .find_map(|rest| self.get(*rest, "/overview"))?;
         overview["taskmanagers"].as_i64()
     }
 

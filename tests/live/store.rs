@@ -129,6 +129,7 @@ impl Store {
             classes: true,
             extra: String::new(),
             default_cache: false,
+            ..Setup::default()
         };
         let namespace = ("/flink", "/orders");
         let parts: Vec<u32> = release

@@ -164,7 +164,7 @@ impl Cluster {
     /// The newest completed checkpoint, as the REST API tells it.
     pub(crate) fn checkpoint(&self, job: &str) -> Option<i64> {
         let path = format!("/jobs/{job}/checkpoints");
-        let answer = get(self.rest[0], &path).or_else(|| get(self.rest[1], &path))?;
+        let answer = self.rest.iter().find_map(|port| self.get(*port, &path))?;
         answer["latest"]["completed"]["id"].as_i64()
     }
 }

@@ -1,11 +1,11 @@
 //! `leader switchover` on a real cluster: what must hold after each, with the JobManagers' logs as the judge.
 
-use crate::fctl::{Run, run};
+use crate::fctl::{Run, run, run_with};
 use crate::flink::Cluster;
 use crate::layouts::session;
-use crate::machine::{Dir, get, wait};
+use crate::machine::{Dir, wait};
 use serde_json::Value;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::path::Path;
 use std::time::Duration;
 
@@ -18,6 +18,8 @@ pub(crate) struct Scene {
     pub(crate) state: Dir,
     /// Pointers that came back without their files, as fctl said, and were taken away as it said.
     pub(crate) repaired: Cell<usize>,
+    /// Everything that the last switchover printed.
+    pub(crate) last_output: RefCell<String>,
 }
 
 /// What one switchover did, in milliseconds.
@@ -74,6 +76,7 @@ impl Scene {
             conf: conf.to_str().expect("UTF-8").to_owned(),
             state: Dir::new("switchover"),
             repaired: Cell::new(0),
+            last_output: RefCell::default(),
             flink,
             job,
         }
@@ -103,7 +106,17 @@ impl Scene {
 
     /// `fctl leader switchover --yes --format json` with these arguments.
     pub(crate) fn switchover(&self, more: &[&str]) -> Run {
-        run(&self.args(&self.history(), more))
+        let ran = self.fctl(&self.args(&self.history(), more));
+        self.last_output
+            .replace(format!("{}{}", ran.stdout, ran.stderr));
+        ran
+    }
+
+    /// Runs fctl with the environment variables that Flink has.
+    pub(crate) fn fctl(&self, args: &[&str]) -> Run {
+        let env = self.flink.setup.env.iter();
+        let env: Vec<_> = env.map(|(name, value)| (*name, value.as_str())).collect();
+        run_with(args, &env)
     }
 
     /// The JobManager behind a session, by its log.
@@ -118,7 +131,8 @@ impl Scene {
 
     /// The state of the cluster, as `leader status` shows it.
     pub(crate) fn status(&self) -> Value {
-        run(&["leader", "status", "--conf", &self.conf, "--format", "json"]).json()["data"].clone()
+        let args = ["leader", "status", "--conf", &self.conf, "--format", "json"];
+        self.fctl(&args).json()["data"].clone()
     }
 
     /// The JobManager that leads the dispatcher.
@@ -216,9 +230,10 @@ impl Scene {
         let repair = [
             "recovery", "repair", "--apply", "--yes", "--force", "/orders",
         ];
-        run(&[&repair[..], &["--conf", &self.conf]].concat()).exits(0);
+        self.fctl(&[&repair[..], &["--conf", &self.conf]].concat())
+            .exits(0);
         let check = ["recovery", "check", "--format", "json", "--conf"];
-        let left = run(&[&check[..], &[&self.conf]].concat()).rules();
+        let left = self.fctl(&[&check[..], &[&self.conf]].concat()).rules();
         assert!(!left.contains(&"ST002".to_owned()), "{left:?}");
         self.repaired.set(self.repaired.get() + 1);
     }
@@ -233,7 +248,11 @@ impl Scene {
         let path = format!("/jobs/{}/checkpoints", self.job);
         // Up to 1.13 it may have been restarted once more, from a newer one. A JobManager may repeat an older answer for 3 s.
         wait("the restored checkpoint", Duration::from_secs(30), || {
-            let mut answers = self.flink.rest.iter().filter_map(|port| get(*port, &path));
+            let mut answers = self
+                .flink
+                .rest
+                .iter()
+                .filter_map(|port| self.flink.get(*port, &path));
             let is_new = |told: &Value| told["latest"]["restored"]["id"].as_i64() >= restored;
             answers.any(|told| is_new(&told)).then_some(())
         });
@@ -244,7 +263,7 @@ impl Scene {
     pub(crate) fn settled(&self) {
         wait("a good leader", Duration::from_secs(90), || {
             let args = ["leader", "status", "--fail-on", "error", "--format", "json"];
-            let status = run(&[&args[..], &["--conf", &self.conf]].concat());
+            let status = self.fctl(&[&args[..], &["--conf", &self.conf]].concat());
             let data = (status.code == 0).then(|| status.json()["data"].clone())?;
             let runs = data["jobs"][0]["state"] == "RUNNING";
             (runs && owners(&data).len() == 2).then_some(())

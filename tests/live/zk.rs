@@ -3,8 +3,12 @@
 use crate::jars;
 use crate::machine::{Dir, Process, ask, java, port, wait};
 use std::fmt::Write as _;
-use std::process::Command;
+use std::io::Write as _;
+use std::process::{Command, Stdio};
 use std::time::Duration;
+
+/// Further lines of zoo.cfg that start like this are also given to the JVM.
+const JVM_PROPERTIES: [&str; 3] = ["readonlymode.", "jdk.", "java.security."];
 
 /// A server, and what it was started with.
 #[derive(Debug)]
@@ -120,7 +124,7 @@ impl Ensemble {
             .args(
                 self.extra
                     .lines()
-                    .filter(|line| line.starts_with("readonlymode.") || line.starts_with("jdk."))
+                    .filter(|line| JVM_PROPERTIES.iter().any(|start| line.starts_with(start)))
                     .map(|line| format!("-D{line}")),
             )
             .args([
@@ -164,13 +168,20 @@ impl Ensemble {
         let server = &mut self.servers[index];
         let (port, id) = (server.port, server.id);
         let process = server.process.as_mut().expect("it was started");
+        let mut lines = self.extra.lines();
+        let key_store = lines.find_map(|line| line.strip_prefix("ssl.keyStore.location="));
         wait(
             &format!("ZooKeeper {} number {id}", self.version),
             Duration::from_secs(60),
             || {
                 assert!(process.lives(), "ZooKeeper ended:\n{}", process.log());
-                let answer = String::from_utf8(ask(port, b"srvr")?).ok()?;
-                answer.contains("Mode:").then_some(())
+                let answer = match key_store {
+                    Some(pem_file) => srvr_over_tls(port, pem_file),
+                    None => ask(port, b"srvr")?,
+                };
+                String::from_utf8_lossy(&answer)
+                    .contains("Mode:")
+                    .then_some(())
             },
         );
     }
@@ -247,4 +258,19 @@ impl Ensemble {
         }
         lines
     }
+}
+
+/// Sends `srvr` to a TLS port, with the server's own key and certificate as those of the client.
+fn srvr_over_tls(port: u16, pem_file: &str) -> Vec<u8> {
+    let mut client = Command::new("timeout")
+        .args(["10", "openssl", "s_client", "-quiet", "-cert", pem_file])
+        .args(["-connect", &format!("127.0.0.1:{port}")])
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::null())
+        .spawn()
+        .expect("openssl runs");
+    // OpenSSL has already exited if the port is not open yet.
+    let _ = client.stdin.take().expect("a pipe").write_all(b"srvr");
+    client.wait_with_output().expect("openssl exits").stdout
 }

@@ -60,7 +60,7 @@ pub(crate) struct Identity {
     pub(crate) issuer: Option<Authority>,
 }
 
-const EC_KEY: &[&str] = &["ec", "-pkeyopt", "ec_paramgen_curve:P-256"];
+pub(crate) const EC_KEY: &[&str] = &["ec", "-pkeyopt", "ec_paramgen_curve:P-256"];
 
 /// A server on this machine. Its key is RSA, because Flink's default ciphers need that.
 pub(crate) const SERVER: Identity = Identity {

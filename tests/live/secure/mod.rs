@@ -3,4 +3,14 @@
 //! `tests/run secure` runs all of these tests. CI skips those whose name starts with `every_`.
 
 pub(crate) mod certificates;
+mod clusters;
+mod flink_config;
 pub(crate) mod kdc;
+mod kerberos_errors;
+mod rest_errors;
+mod secrets;
+mod servers;
+mod table;
+mod tls_errors;
+mod watch;
+mod zookeeper_errors;
