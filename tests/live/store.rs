@@ -125,10 +125,7 @@ impl Store {
                 class_path: Hdfs::class_path(),
                 user: OWNER,
             }),
-            tables: false,
             classes: true,
-            extra: String::new(),
-            default_cache: false,
             ..Setup::default()
         };
         let namespace = ("/flink", "/orders");

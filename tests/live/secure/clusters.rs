@@ -135,6 +135,44 @@ impl SecuredCluster {
         assert_eq!(recorded["data"]["jobs"][0]["id"], self.scene.job.as_str());
     }
 
+    /// With these JVM options ZooKeeper refuses fctl, while the cluster is healthy.
+    fn assert_refused_login_changes_nothing(&self, java_options: &str) {
+        let option = format!("env.java.opts.all={java_options}");
+        let leader = self.scene.leader();
+        let disconnects = || self.scene.flink.log(leader).matches("SUSPENDED").count();
+        let disconnects_before = disconnects();
+
+        let admin_port = port().to_string();
+        let args = [
+            "-D",
+            &option,
+            "--cool-down",
+            "0s",
+            "--admin-port",
+            &admin_port,
+        ];
+        let switchover = self.scene.switchover(&args).exits(3);
+        secrets::assert_hidden(&self.secrets, &switchover.stderr);
+        self.scene.goes_on();
+        assert_eq!(
+            disconnects(),
+            disconnects_before,
+            "the leader lost its connection"
+        );
+
+        // The REST API answers, but that must not make a failed login look like an outage.
+        for command in [&["status"][..], &["leader", "status"]] {
+            let args = [command, &["--conf", &self.scene.conf, "-D", &option]].concat();
+            let run = self.scene.fctl(&args);
+            let output = format!("{}{}", run.stdout, run.stderr);
+            secrets::assert_hidden(&self.secrets, &output);
+            assert!(
+                run.code != 0 && !output.contains("start ZooKeeper"),
+                "{run:#?}"
+            );
+        }
+    }
+
     fn assert_switchover_works(&self) {
         // If `cons` fails, fctl must not ask whatever listens on port 8080 of this machine.
         let figures = self.scene.moves(&["--admin-port", &port().to_string()]);
@@ -200,7 +238,15 @@ fn every_command_with_digest_md5() {
     let config = FlinkConfig::default()
         .digest_md5(&dir.path().join("jaas.conf"), "flink", ZOOKEEPER_PASSWORD)
         .creator_acl();
-    SecuredCluster::start("1.20.5", &zookeeper, &config).assert_commands_work();
+    let cluster = SecuredCluster::start("1.20.5", &zookeeper, &config);
+    cluster.assert_commands_work();
+
+    let wrong = config.digest_md5(
+        &dir.path().join("wrong.conf"),
+        "flink",
+        secrets::WRONG_PASSWORD,
+    );
+    cluster.assert_refused_login_changes_nothing(&wrong.java_options());
 }
 
 #[test]
@@ -264,7 +310,11 @@ fn every_command_with_mutual_tls_and_pem_files() {
         .zookeeper_tls(CA, StoreType::Pem)
         .zookeeper_certificate(CLIENT, StoreType::Pem)
         .creator_acl();
-    SecuredCluster::start("1.20.5", &zookeeper, &config).assert_commands_work();
+    let cluster = SecuredCluster::start("1.20.5", &zookeeper, &config);
+    cluster.assert_commands_work();
+
+    let no_certificate = config.without("zookeeper.ssl.keyStore");
+    cluster.assert_refused_login_changes_nothing(&no_certificate.java_options());
 }
 
 #[test]

@@ -129,6 +129,15 @@ impl FlinkConfig {
         self.options.get(key).map(String::as_str)
     }
 
+    /// The value of `env.java.opts`, for example `-Da=1 -Db=2`.
+    pub(super) fn java_options(&self) -> String {
+        let properties = self.properties.iter();
+        let flags: Vec<_> = properties
+            .map(|(key, value)| format!("-D{key}={value}"))
+            .collect();
+        flags.join(" ")
+    }
+
     /// The lines of the configuration file for a Flink version, for example `1.20.5`.
     pub(super) fn text(&self, version: &str) -> String {
         let options = self.options.iter();
@@ -137,17 +146,13 @@ impl FlinkConfig {
             .collect();
 
         if !self.properties.is_empty() {
-            let properties = self.properties.iter();
-            let flags: Vec<_> = properties
-                .map(|(key, value)| format!("-D{key}={value}"))
-                .collect();
             let is_old = crate::submit::minor(version) < (1, 17);
             let key = if is_old {
                 "env.java.opts"
             } else {
                 "env.java.opts.all"
             };
-            lines.push(format!("{key}: {}\n", flags.join(" ")));
+            lines.push(format!("{key}: {}\n", self.java_options()));
         }
 
         lines.concat()

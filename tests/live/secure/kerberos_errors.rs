@@ -86,6 +86,19 @@ fn every_fault_of_a_keytab() {
         .row("a realm that krb5.conf does not have", &other_principal)
         .fails(&["OTHER.TEST", "krb5.conf"]);
 
+    table.finish();
+}
+
+#[test]
+#[ignore = "needs ZooKeeper and a KDC: tests/run secure"]
+fn every_change_of_the_principal() {
+    let Kerberized {
+        realm,
+        config,
+        zookeeper: _zookeeper,
+    } = Kerberized::start("zookeeper/localhost");
+    let mut table = Table::for_zookeeper("changed-principals");
+
     realm.kdc.run("kadmin.local", &["cpw", "-randkey", "flink"]);
     table
         .row("the password has changed since the export", &config)

@@ -210,7 +210,7 @@ fn every_port_with_the_other_protocol() {
         config.rest_tls(SERVER, StoreType::Pkcs12)
     });
     let config = secured.config.without("high-availability");
-    let mut table = Table::new("rest-protocols", &["status", "-v"], "1.20.5");
+    let mut table = Table::new("rest-protocols", &["status"], "1.20.5");
     let enabled = "security.ssl.rest.enabled";
 
     table.row("TLS", &config).works();

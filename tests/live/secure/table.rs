@@ -257,7 +257,15 @@ impl<'a> Row<'a> {
     }
 
     fn record(&mut self, run: &Run) {
-        let output = stable_text(&format!("{}{}", run.stdout, run.stderr));
+        // The table of the queue has times, and a lone JobManager always lacks a standby.
+        let is_about_queue = |line: &str| {
+            let starts = ["NO STANDBY", "  queue ", "  leader  127."];
+            starts.iter().any(|start| line.starts_with(start))
+        };
+        let lines = run.stdout.lines().chain(run.stderr.lines());
+        let kept = lines.filter(|line| !line.is_empty() && !is_about_queue(line));
+
+        let output: String = kept.map(|line| stable_text(line) + "\n").collect();
         let _ = writeln!(self.table.text, "{output}(exit code {})\n", run.code);
     }
 
