@@ -90,6 +90,7 @@ impl SecuredCluster {
     }
 
     fn assert_commands_work(&self) {
+        self.scene.settled();
         self.assert_reading_works();
         self.assert_snapshot_works();
         self.assert_switchover_works();
@@ -111,11 +112,10 @@ impl SecuredCluster {
 
         self.fctl(&["leader", "status", "-v"]);
         self.fctl(&["recovery", "check", "-v"]);
-        // A test cluster has warnings, for example about its single ZooKeeper server.
-        self.fctl(&["status", "--fail-on", "error", "--format", "json"]);
-        let status = self.fctl(&["status", "--fail-on", "error", "-v"]);
-        assert!(status.stdout.contains("orders-enrichment"), "{status:#?}");
-        println!("{}", status.stdout);
+        self.fctl(&["status", "--format", "json"]);
+        let status = self.fctl(&["status", "-v"]);
+        assert!(status.stdout.starts_with("OK "), "{status:#?}");
+        assert!(status.stdout.contains("1 of 1 job runs"), "{status:#?}");
     }
 
     fn assert_snapshot_works(&self) {

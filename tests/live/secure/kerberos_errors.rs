@@ -7,7 +7,7 @@ use super::table::{Table, cluster_at};
 use crate::machine::{port, wait};
 use crate::zk::Ensemble;
 use std::fs::Permissions;
-use std::net::TcpListener;
+use std::net::{TcpListener, UdpSocket};
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 use std::time::Duration;
@@ -45,7 +45,7 @@ impl Kerberized {
 #[ignore = "needs ZooKeeper and a KDC: tests/run secure"]
 fn every_fault_of_a_keytab() {
     let Kerberized {
-        realm,
+        realm: _realm,
         config,
         zookeeper: _zookeeper,
     } = Kerberized::start("zookeeper/localhost");
@@ -74,7 +74,7 @@ fn every_fault_of_a_keytab() {
         .fails(&["etl@FCTL.TEST", "flink.keytab"]);
     table
         .row("a keytab without a principal", &config.without(PRINCIPAL))
-        .fails(&[PRINCIPAL]);
+        .fails(&["flink@FCTL.TEST", "--principal"]);
 
     let other_kdc = Kdc::start_with("OTHER.TEST", &[]);
     let other_realm = with_keytab(&other_kdc.new_keytab("other.keytab", &["flink"]));
@@ -114,7 +114,7 @@ fn every_change_of_the_principal() {
         .run("kadmin.local", &["modprinc", "-allow_tix", "flink"]);
     table
         .row("the principal is locked", &config)
-        .fails(&["flink@FCTL.TEST"]);
+        .fails(&["flink@FCTL.TEST", "locked"]);
     realm
         .kdc
         .run("kadmin.local", &["delprinc", "-force", "flink"]);
@@ -284,6 +284,27 @@ fn every_fault_of_a_kdc() {
             "the first of two KDCs does not respond",
             &cluster.with_kdcs(&[silent_port, kdc_port]),
         )
+        .limit(limit)
+        .works();
+    // Unlike `leader status`, this command has a deadline for all of its steps.
+    table.use_command(&["status"]);
+    table
+        .row(
+            "the same with fctl status and more time",
+            &cluster.with_kdcs(&[silent_port, kdc_port]),
+        )
+        .args(&["--timeout", "30s", "--deadline", "60s"])
+        .limit(Duration::from_secs(70))
+        .works();
+    let _silent_udp = UdpSocket::bind(("127.0.0.1", silent_port)).expect("a port");
+    let udp = ["udp_preference_limit = 4096"];
+    let file = cluster
+        .realm
+        .kdc
+        .write_krb5_conf("udp-krb5.conf", &[silent_port, kdc_port], &udp);
+    let over_udp = cluster.config.property(KRB5_CONF, path_text(&file));
+    table
+        .row("the same over UDP, with the default time", &over_udp)
         .limit(limit)
         .works();
 

@@ -97,8 +97,14 @@ fn add_handshake_rows(table: &mut Table, config: &FlinkConfig) {
     table
         .row("the trust store has another authority", &untrusted)
         .fails(&["other-ca-trust.jks"]);
+    // A server needs no trust store, so fctl trusts the certificate in Flink's key store.
+    let no_trust_store = config.without(TRUST_STORE);
+    table.row("no trust store", &no_trust_store).works();
     table
-        .row("no trust store", &config.without(TRUST_STORE))
+        .row(
+            "no trust store and no key store",
+            &no_trust_store.without(KEY_STORE),
+        )
         .fails(&[TRUST_STORE]);
     let client_auth = "security.ssl.rest.authentication-enabled";
     table
@@ -181,15 +187,20 @@ fn every_rule_for_the_host_name() {
         config.rest_tls(OTHER_HOST, StoreType::Pkcs12)
     });
     let mut table = manager.table("rest-host-names");
-    let verify = "security.ssl.verify-hostname";
+    let verify = "security.ssl.rest.verify-hostname";
 
     let verified = manager.config.option(verify, "true");
     table
         .row("a certificate for another host", &verified)
         .fails(&["other.fctl.test", verify]);
-    let unverified = manager.config.option(verify, "false");
+    // Flink's own client does not verify the name by default.
+    let unverified = manager.config.clone();
     table
         .row("the same without verification of the name", &unverified)
+        .works();
+    let ignored = unverified.option("security.ssl.verify-hostname", "true");
+    table
+        .row("the old option, which Flink does not read", &ignored)
         .works();
     let untrusted = unverified.option(
         TRUST_STORE,
@@ -210,7 +221,7 @@ fn every_port_with_the_other_protocol() {
         config.rest_tls(SERVER, StoreType::Pkcs12)
     });
     let config = secured.config.without("high-availability");
-    let mut table = Table::new("rest-protocols", &["status"], "1.20.5");
+    let mut table = Table::new("rest-protocols", &["status"], "responds, no job");
     let enabled = "security.ssl.rest.enabled";
 
     table.row("TLS", &config).works();

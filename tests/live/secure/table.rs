@@ -89,6 +89,11 @@ impl Table {
         }
     }
 
+    /// The following rows run another command.
+    pub(super) fn use_command(&mut self, command: &'static [&'static str]) {
+        self.command = command;
+    }
+
     /// The path of a file in Flink's conf directory.
     pub(super) fn file(&self, name: &str) -> PathBuf {
         let conf = self.dir.path().join("conf");
@@ -295,6 +300,12 @@ fn stable_text(text: &str) -> String {
     let text = text
         .replace(path_text(&base), "")
         .replace(path_text(certificates::directory()), "/certificates");
+
+    let is_time = |word: &str| word.starts_with("20") && word.contains('T') && word.ends_with('Z');
+    let words = text
+        .split(' ')
+        .map(|word| if is_time(word) { "TIME" } else { word });
+    let text = words.collect::<Vec<_>>().join(" ");
 
     let mut stable = String::new();
     let same_kind = |a: &u8, b: &u8| a.is_ascii_digit() == b.is_ascii_digit();

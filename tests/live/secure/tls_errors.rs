@@ -62,7 +62,7 @@ fn every_fault_of_a_handshake() {
     table
         .row("the server's certificate has expired", &config)
         .clock_offset("+30d")
-        .fails(&["expired"]);
+        .fails(&["valid", "renew"]);
     table
         .row("no TLS to a TLS port", &config.without("zookeeper."))
         .fails(&["zookeeper.client.secure"]);

@@ -43,7 +43,7 @@ fn every_fault_of_a_password() {
     table
         .row("a wrong password", &login("flink", WRONG_PASSWORD))
         .fails(&["flink", "jaas.conf"]);
-    let config = login("etl", ZOOKEEPER_PASSWORD);
+    let config = login("etl", WRONG_PASSWORD);
     table
         .row("an unknown user", &config)
         .fails(&["etl", "jaas.conf"]);
@@ -109,7 +109,7 @@ fn every_user_without_rights_on_the_znodes() {
     let config = anonymous.kerberos(&realm);
     table
         .row("no login, and the server does not require one", &anonymous)
-        .fails(&["/flink"]);
+        .fails(&["/flink", "--keytab"]);
     table
         .row("another Flink user has created the root", &config)
         .fails(&["flink@FCTL.TEST", "high-availability.zookeeper.path.root"]);
@@ -149,7 +149,7 @@ fn every_server_that_offers_another_login() {
     let config = cluster_at(zookeeper.servers[0].port).kerberos(&realm);
     table
         .row("Kerberos to a server without SASL", &config)
-        .fails(&["flink@FCTL.TEST", "zookeeper.sasl.disable"]);
+        .works();
 
     let config = cluster_at(start_web_server()).kerberos(&realm);
     table
