@@ -1,10 +1,12 @@
 //! What fctl says if ZooKeeper refuses a password, or the access to a znode.
 
+use super::certificates::{CA, SERVER, StoreType};
 use super::kdc::path_text;
 use super::secrets::{WRONG_PASSWORD, digest_hash};
-use super::servers::{self, Realm, ZOOKEEPER_PASSWORD};
+use super::servers::{self, ClientAuth, Realm, ZOOKEEPER_PASSWORD};
 use super::servers::{REQUIRE_DIGEST, REQUIRE_SASL, REQUIRE_SASL_SESSION};
 use super::table::{Table, cluster_at};
+use crate::fctl;
 use crate::load::{close, connect, runtime};
 use crate::machine::{Dir, port};
 use crate::zk::Ensemble;
@@ -157,6 +159,33 @@ fn every_server_that_offers_another_login() {
         .fails(&["ZooKeeper"]);
 
     table.finish();
+}
+
+#[test]
+#[ignore = "needs ZooKeeper and a KDC: tests/run secure"]
+fn every_one_of_many_logins_over_tls() {
+    // A TLS port can answer a SASL request before the request that opens the session. A client
+    // that sends both at once fails now and then.
+    let realm = Realm::start();
+    let tls = servers::tls_lines(SERVER, ClientAuth::None);
+    let zookeeper = servers::start(&[
+        &realm.kerberos_lines("zookeeper/localhost"),
+        &tls,
+        REQUIRE_SASL,
+    ]);
+    let config = cluster_at(zookeeper.servers[0].port)
+        .kerberos(&realm)
+        .zookeeper_tls(CA, StoreType::Pem);
+    let conf = Dir::new("conf");
+    std::fs::write(conf.path().join("flink-conf.yaml"), config.text("1.20.5")).expect("a file");
+
+    for attempt in 1..=100 {
+        let run = fctl::run(&["leader", "status", "--conf", path_text(conf.path())]);
+        assert!(
+            run.stdout.contains("no cluster at /flink/orders"),
+            "login {attempt}: {run:#?}"
+        );
+    }
 }
 
 /// Starts a server that answers every request with an HTTP error, and returns its port.
