@@ -15,7 +15,7 @@ pub(crate) const SUPERUSER: &str = "hdfs";
 /// Whom the directories of the tests belong to.
 pub(crate) const OWNER: &str = "flink";
 
-const NAMENODE: &str = "org.apache.hadoop.hdfs.server.namenode.NameNode";
+pub(crate) const NAMENODE: &str = "org.apache.hadoop.hdfs.server.namenode.NameNode";
 
 /// The servers and their tools; all of it ends with this value.
 #[derive(Debug)]

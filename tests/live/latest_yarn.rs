@@ -1,5 +1,6 @@
 //! `fctl recovery latest` for a job in the application mode of YARN: the printed command restores it.
 
+use crate::hdfs::Hdfs;
 use crate::machine::wait;
 use crate::on_yarn::fctl;
 use crate::yarn::Yarn;
@@ -47,9 +48,7 @@ fn every_yarn_application_starts_from_what_fctl_names() {
 
         let conf = session.conf();
         let conf = conf.to_str().expect("UTF-8");
-        let directory = yarn
-            .hdfs
-            .home(&format!("yarn-{}/checkpoints", yarn.http[0]));
+        let directory = Hdfs::shared().home(&format!("yarn-{}/checkpoints", yarn.http[0]));
         let directory = format!("hdfs://ns1{directory}");
         let args = ["recovery", "latest", "--format", "json", "--conf", conf];
         let version = ["--dir", &directory, "--flink-version", release, &first];

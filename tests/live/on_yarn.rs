@@ -1,7 +1,7 @@
 //! Flink on a real YARN: what fctl says of it is what YARN and Flink say themselves, and what it foretells is what happens.
 
 use crate::fctl::{Run, command, run_with};
-use crate::hdfs::OWNER;
+use crate::hdfs::{Hdfs, OWNER};
 use crate::machine::{Process, post, wait};
 use crate::yarn::Yarn;
 use crate::yarn_rules::rules;
@@ -378,7 +378,7 @@ fn resumed(yarn: &Yarn, release: &'static str, last: &Session, job: &str) {
         .exits(0)
         .json();
     let home = format!("/yarn-{}/ha", yarn.http[0]);
-    let left = yarn.hdfs.list(&format!("{home}/{}", last.app));
+    let left = Hdfs::shared().list(&format!("{home}/{}", last.app));
     assert!(left.iter().all(|e| e.mode.starts_with('d')), "{left:?}");
     let line = last.says(yarn, "OK  ");
     assert!(line.ends_with("it has left no job"), "{line}");
@@ -388,7 +388,7 @@ fn resumed(yarn: &Yarn, release: &'static str, last: &Session, job: &str) {
     for file in std::fs::read_dir(files).expect("copies") {
         let file = file.expect("an entry").path();
         let put = ["-put", "-f", file.to_str().expect("UTF-8"), &home];
-        assert_eq!(yarn.hdfs.dfs_as(OWNER, &put).code, 0);
+        assert_eq!(Hdfs::shared().dfs_as(OWNER, &put).code, 0);
     }
     let undo = ["recovery", "repair", "--yes", "--undo", backup];
     last.fctl(yarn, &undo).exits(0);

@@ -1,4 +1,4 @@
-//! The configuration files of an HDFS.
+//! The configuration files of Hadoop.
 
 use crate::hdfs::{OWNER, SUPERUSER};
 use crate::machine::port;
@@ -21,13 +21,37 @@ pub(crate) fn properties(list: &[(&str, String)]) -> String {
     text
 }
 
-/// Writes what clients have to `conf`, and with more of it what the servers have to `servers`.
-pub(crate) fn configure(dir: &Path, rpc: [u16; 2], http: [u16; 2], journal: [u16; 2], trash: u32) {
-    // The jars bring no web pages; the servers start with empty ones.
+/// The names and values of a configuration file.
+pub(crate) type Site = Vec<(String, String)>;
+
+/// Reads lines of a name, a blank and a value.
+pub(crate) fn table(text: &str) -> Site {
+    let line = |line: &str| {
+        let (name, value) = line.split_once(' ').expect("a name and a value");
+        (name.to_owned(), value.to_owned())
+    };
+    text.lines().map(line).collect()
+}
+
+pub(crate) fn write_site(file: &Path, site: &[(String, String)]) {
+    let all = site
+        .iter()
+        .map(|(name, value)| (name.as_str(), value.clone()));
+    let all: Vec<(&str, String)> = all.collect();
+    std::fs::write(file, properties(&all)).expect("a file");
+}
+
+/// The jars bring no web pages, so the servers of HDFS need empty ones on their class path.
+pub(crate) fn create_empty_web_pages(dir: &Path) {
     for name in ["hdfs", "datanode", "journal", "static"] {
-        let path = dir.join("web/webapps").join(name).join("WEB-INF");
+        let path = dir.join("webapps").join(name).join("WEB-INF");
         std::fs::create_dir_all(path).expect("a directory");
     }
+}
+
+/// Writes what clients have to `conf`, and with more of it what the servers have to `servers`.
+pub(crate) fn configure(dir: &Path, rpc: [u16; 2], http: [u16; 2], journal: [u16; 2], trash: u32) {
+    create_empty_web_pages(&dir.join("web"));
     let own = |path: &str| format!("file://{}/{path}", dir.display());
     let mut core = vec![("fs.defaultFS", text("hdfs://ns1"))];
     if trash > 0 {

@@ -1,12 +1,17 @@
 //! A real YARN: two ResourceManagers that keep their state in ZooKeeper, a NodeManager, and the HDFS of the other tests.
+//!
+//! A Kerberized YARN has its own HDFS, or none.
 
 use crate::hdfs::{Hdfs, OWNER, SUPERUSER};
 use crate::jars;
 use crate::machine::{Dir, Process, get, java, port, wait};
-use crate::sites::{self, at, properties};
+use crate::secure::hadoop::{Realm, WebPort};
+use crate::secure::hdfs_servers::KerberizedHdfs;
+use crate::sites::{self, Site, table, write_site};
 use crate::zk::Ensemble;
 use serde_json::Value;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 
 /// The servers; all of it ends with this value, and with it what runs in containers.
@@ -19,8 +24,16 @@ pub(crate) struct Yarn {
     managers: [Option<Process>; 2],
     node: Option<Process>,
     pub(crate) zookeeper: Ensemble,
-    pub(crate) hdfs: &'static Hdfs,
+    pub(crate) kerberos: Option<Kerberos>,
     dir: Dir,
+}
+
+/// What a Kerberized YARN depends on.
+#[derive(Debug)]
+pub(crate) struct Kerberos {
+    pub(crate) realm: Arc<Realm>,
+    /// `None` if all files are on `file:///`.
+    pub(crate) hdfs: Option<KerberizedHdfs>,
 }
 
 impl Yarn {
@@ -31,25 +44,30 @@ impl Yarn {
 
     /// The same with the YARN of another Hadoop release.
     pub(crate) fn start_release(release: &'static str, extra: &[(&str, &str)]) -> Self {
-        let hdfs = Hdfs::shared();
-        let zookeeper = Ensemble::start("3.8.4", 1, "tickTime=1000");
-        let dir = Dir::new("yarn");
-        let http = [port(), port()];
-        let jars = jars::class_path_of("hadoop", release);
-        configure(
-            (dir.path(), hdfs, &jars),
-            (&zookeeper.quorum(), http),
-            extra,
-        );
+        Self::start_with(release, None, extra)
+    }
+
+    /// Starts a YARN that requires Kerberos. `extra` has to name its principals and keytabs.
+    pub(crate) fn start_kerberized(kerberos: Kerberos, extra: &[(&str, &str)]) -> Self {
+        Self::start_with("3.4.2", Some(kerberos), extra)
+    }
+
+    fn start_with(
+        release: &'static str,
+        kerberos: Option<Kerberos>,
+        extra: &[(&str, &str)],
+    ) -> Self {
         let mut yarn = Self {
             release,
-            http,
+            http: [port(), port()],
             managers: [None, None],
             node: None,
-            zookeeper,
-            hdfs,
-            dir,
+            zookeeper: Ensemble::start("3.8.4", 1, "tickTime=1000"),
+            kerberos,
+            dir: Dir::new("yarn"),
         };
+        yarn.configure(extra);
+
         for index in 0..2 {
             yarn.start_manager(index);
         }
@@ -73,6 +91,7 @@ impl Yarn {
         command
             .arg("--add-opens=java.base/java.lang=ALL-UNNAMED")
             .arg(format!("-Dhadoop.home.dir={dir}"))
+            .args(self.krb5_option())
             .args(["-XX:-UsePerfData", "-cp"])
             .arg(format!("{dir}/{server}:{dir}/conf:{jars}"))
             .arg(main)
@@ -98,16 +117,20 @@ impl Yarn {
             let process = process.as_mut().expect("it was started");
             assert!(process.lives(), "{}", process.log());
         }
-        wait("an active ResourceManager", Duration::from_secs(90), || {
-            let metrics = self.ask("/metrics")?;
-            (metrics["clusterMetrics"]["activeNodes"] == 1).then_some(())
-        });
+        wait(
+            "an active ResourceManager",
+            Duration::from_secs(180),
+            || {
+                let metrics = self.ask("/metrics")?;
+                (metrics["clusterMetrics"]["activeNodes"] == 1).then_some(())
+            },
+        );
     }
 
     /// Which ResourceManager is active.
     pub(crate) fn active(&self) -> Option<usize> {
         (0..2).find(|index| {
-            let info = get(self.http[*index], "/ws/v1/cluster/info");
+            let info = self.get(self.http[*index], "/ws/v1/cluster/info");
             info.is_some_and(|info| info["clusterInfo"]["haState"] == "ACTIVE")
         })
     }
@@ -115,7 +138,19 @@ impl Yarn {
     /// What the active ResourceManager answers below `/ws/v1/cluster`.
     pub(crate) fn ask(&self, path: &str) -> Option<Value> {
         let active = self.active()?;
-        get(self.http[active], &format!("/ws/v1/cluster{path}"))
+        self.get(self.http[active], &format!("/ws/v1/cluster{path}"))
+    }
+
+    fn get(&self, port: u16, path: &str) -> Option<Value> {
+        match &self.kerberos {
+            Some(kerberos) => kerberos.realm.get(port, path),
+            None => get(port, path),
+        }
+    }
+
+    /// The option with which a JVM finds the KDC. `None` without Kerberos.
+    pub(crate) fn krb5_option(&self) -> Option<String> {
+        Some(self.kerberos.as_ref()?.realm.kdc.java_option())
     }
 
     /// The jars of its release, for clients in Java.
@@ -196,93 +231,111 @@ yarn.nodemanager.recovery.enabled true
 yarn.nodemanager.env-whitelist JAVA_HOME,HADOOP_CONF_DIR,PATH,LANG
 yarn.nodemanager.disk-health-checker.max-disk-utilization-per-disk-percentage 99";
 
-/// The only queue.
+/// The only queue. By default every user administers it, and so may change every application.
 const QUEUE: &str = "\
 yarn.scheduler.capacity.root.queues default
 yarn.scheduler.capacity.root.default.capacity 100
+yarn.scheduler.capacity.root.acl_administer_queue hdfs
 yarn.scheduler.capacity.maximum-am-resource-percent 1.0";
 
-/// A table of names and values.
-fn table(text: &str) -> Vec<(String, String)> {
-    let line = |line: &str| {
-        let (name, value) = line.split_once(' ').expect("a name and a value");
-        (name.to_owned(), value.to_owned())
+/// Writes the files that name the file system to `conf`.
+fn configure_file_system(conf: &Path, kerberos: Option<&Kerberos>) {
+    std::fs::create_dir_all(conf).expect("a directory");
+    let copy = |from: PathBuf, name: &str| {
+        std::fs::copy(from.join(name), conf.join(name)).expect("a copy");
     };
-    text.lines().map(line).collect()
-}
 
-fn write(file: &Path, table: &[(String, String)]) {
-    let all = table
-        .iter()
-        .map(|(name, value)| (name.as_str(), value.clone()));
-    let all: Vec<(&str, String)> = all.collect();
-    std::fs::write(file, properties(&all)).expect("a file");
-}
-
-/// Writes what clients have to `conf`, and beside it what each ResourceManager has for itself alone.
-fn configure(
-    (dir, hdfs, jars): (&Path, &Hdfs, &str),
-    (quorum, http): (&str, [u16; 2]),
-    extra: &[(&str, &str)],
-) {
-    let conf = dir.join("conf");
-    std::fs::create_dir_all(&conf).expect("a directory");
-    for name in ["core-site.xml", "hdfs-site.xml"] {
-        std::fs::copy(hdfs.conf().join(name), conf.join(name)).expect("a copy");
-    }
-    std::fs::write(conf.join("log4j.properties"), sites::LOG4J).expect("a file");
-    let mut site = table(SITE);
-    let mut add = |name: &str, value: String| site.push((name.to_owned(), value));
-    add("hadoop.zk.address", quorum.to_owned());
-    let jars = jars.replace(':', ",");
-    add(
-        "yarn.application.classpath",
-        format!("{},{jars}", conf.display()),
-    );
-    let users = format!("{SUPERUSER}=supergroup;{OWNER}={OWNER};dr.who=;");
-    add("hadoop.user.group.static.mapping.overrides", users);
-    for name in ["local-dirs", "log-dirs", "recovery.dir"] {
-        let own = dir.join(name.split(['-', '.']).next().expect("a word"));
-        add(
-            &format!("yarn.nodemanager.{name}"),
-            own.display().to_string(),
-        );
-    }
-    for name in [
-        "address",
-        "localizer.address",
-        "webapp.address",
-        "collector-service.address",
-    ] {
-        add(&format!("yarn.nodemanager.{name}"), at(port()));
-    }
-    for (id, http) in ["rm1", "rm2"].iter().zip(http) {
-        add(
-            &format!("yarn.resourcemanager.webapp.address.{id}"),
-            at(http),
-        );
-        for name in [
-            "address",
-            "scheduler.address",
-            "resource-tracker.address",
-            "admin.address",
-        ] {
-            add(&format!("yarn.resourcemanager.{name}.{id}"), at(port()));
+    match kerberos {
+        None => {
+            copy(Hdfs::shared().conf(), "core-site.xml");
+            copy(Hdfs::shared().conf(), "hdfs-site.xml");
+            std::fs::write(conf.join("log4j.properties"), sites::LOG4J).expect("a file");
+        }
+        Some(Kerberos { realm, hdfs: None }) => realm.write_common_files(conf, "file:///"),
+        Some(Kerberos {
+            realm,
+            hdfs: Some(hdfs),
+        }) => {
+            realm.write_common_files(conf, &hdfs.uri);
+            copy(hdfs.conf(), "hdfs-site.xml");
         }
     }
-    site.retain(|(name, _)| extra.iter().all(|(other, _)| name != other));
-    let extra = extra
-        .iter()
-        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
-    site.extend(extra);
-    write(&conf.join("yarn-site.xml"), &site);
-    write(&conf.join("capacity-scheduler.xml"), &table(QUEUE));
-    for id in ["rm1", "rm2"] {
-        // Two on one host cannot find out by their addresses which one they are, and the proxy sees no -D.
-        site.push(("yarn.resourcemanager.ha.id".to_owned(), id.to_owned()));
-        let dir = dir.join(id);
-        std::fs::create_dir_all(&dir).expect("a directory");
-        write(&dir.join("yarn-site.xml"), &site);
-        site.pop();
+}
+
+impl Yarn {
+    /// Writes what clients have to `conf`, and beside it what each ResourceManager has for itself
+    /// alone.
+    fn configure(&self, extra: &[(&str, &str)]) {
+        let conf = self.conf();
+        configure_file_system(&conf, self.kerberos.as_ref());
+        write_site(&conf.join("capacity-scheduler.xml"), &table(QUEUE));
+
+        let mut site = table(SITE);
+        site.extend(self.directories());
+        site.extend(self.addresses());
+        if self.kerberos.is_none() {
+            let users = format!("{SUPERUSER}=supergroup;{OWNER}={OWNER};dr.who=;");
+            let name = "hadoop.user.group.static.mapping.overrides";
+            site.push((name.to_owned(), users));
+        }
+        site.retain(|(name, _)| extra.iter().all(|(other, _)| name != other));
+        let extra = extra
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+        site.extend(extra);
+        write_site(&conf.join("yarn-site.xml"), &site);
+
+        for id in ["rm1", "rm2"] {
+            // Two on one host cannot find out by their addresses which one they are, and the proxy sees no -D.
+            site.push(("yarn.resourcemanager.ha.id".to_owned(), id.to_owned()));
+            let dir = self.dir().join(id);
+            std::fs::create_dir_all(&dir).expect("a directory");
+            write_site(&dir.join("yarn-site.xml"), &site);
+            site.pop();
+        }
+    }
+
+    /// The properties that name directories and jars.
+    fn directories(&self) -> Site {
+        let (dir, jars) = (self.dir().display(), self.class_path().replace(':', ","));
+        table(&format!(
+            "yarn.application.classpath {dir}/conf,{jars}\n\
+             yarn.nodemanager.local-dirs {dir}/local\n\
+             yarn.nodemanager.log-dirs {dir}/log\n\
+             yarn.nodemanager.recovery.dir {dir}/recovery"
+        ))
+    }
+
+    /// The properties that name the addresses of the servers.
+    fn addresses(&self) -> Site {
+        // The principals of the servers contain the name of the host.
+        let host = self.kerberos.as_ref().map_or("127.0.0.1", |_| "localhost");
+        let web = match self.kerberos.as_ref().map(|k| k.realm.web_port) {
+            Some(WebPort::HttpsSpnego) => "webapp.https.address",
+            _ => "webapp.address",
+        };
+        let mut site = vec![("hadoop.zk.address".to_owned(), self.zookeeper.quorum())];
+        let mut add = |name: String, port: u16| site.push((name, format!("{host}:{port}")));
+
+        for name in [
+            "address",
+            "localizer.address",
+            web,
+            "collector-service.address",
+        ] {
+            add(format!("yarn.nodemanager.{name}"), port());
+        }
+        for (id, http) in ["rm1", "rm2"].iter().zip(self.http) {
+            add(format!("yarn.resourcemanager.{web}.{id}"), http);
+            for name in [
+                "address",
+                "scheduler.address",
+                "resource-tracker.address",
+                "admin.address",
+            ] {
+                add(format!("yarn.resourcemanager.{name}.{id}"), port());
+            }
+        }
+        site
     }
 }

@@ -1,6 +1,6 @@
 //! Flink session clusters on a real YARN.
 
-use crate::hdfs::OWNER;
+use crate::hdfs::{Hdfs, OWNER};
 use crate::jars;
 use crate::machine::{OPENS, get, java, wait};
 use crate::submit;
@@ -19,6 +19,8 @@ pub(crate) struct Session {
     dir: PathBuf,
     /// `HADOOP_CONF_DIR`, and the jars of that Hadoop.
     hadoop: (PathBuf, String),
+    /// The option with which the client finds the KDC. `None` without Kerberos.
+    krb5_option: Option<String>,
 }
 
 impl Yarn {
@@ -34,16 +36,35 @@ impl Yarn {
     pub(crate) fn configured(&self, release: &'static str, name: &str, extra: &str) -> Session {
         let dir = self.dir().join(name);
         std::fs::create_dir_all(&dir).expect("a directory");
-        self.hdfs.home(&format!("user/{OWNER}"));
-        let home = self.hdfs.home(&format!("yarn-{}", self.http[0]));
         let session = Session {
             release,
             app: String::new(),
             dir,
             hadoop: (self.conf(), self.class_path()),
+            krb5_option: self.krb5_option(),
         };
-        session.configure(&self.zookeeper.quorum(), &home, extra);
+        let home = self.flink_home();
+        // Otherwise Flink stages its files in the home directory of the user who runs the tests.
+        let staging = if home.starts_with("file:") {
+            format!("yarn.staging-directory: {home}\n")
+        } else {
+            String::new()
+        };
+        session.configure(&self.zookeeper.quorum(), &home, &(staging + extra));
         session
+    }
+
+    /// The URI of a directory for Flink's HA data and checkpoints.
+    fn flink_home(&self) -> String {
+        match self.kerberos.as_ref().map(|kerberos| &kerberos.hdfs) {
+            Some(Some(hdfs)) => format!("{}/flink", hdfs.uri),
+            Some(None) => format!("file://{}/flink", self.dir().display()),
+            None => {
+                let hdfs = Hdfs::shared();
+                hdfs.home(&format!("user/{OWNER}"));
+                format!("hdfs://ns1{}", hdfs.home(&format!("yarn-{}", self.http[0])))
+            }
+        }
     }
 }
 
@@ -111,7 +132,7 @@ impl Session {
         };
         let text = format!(
             "{ha}: zookeeper\nhigh-availability.zookeeper.quorum: {quorum}\nhigh-availability.zookeeper.path.root: /flink\n\
-             high-availability.storageDir: hdfs://ns1{home}/ha\nstate.checkpoints.dir: hdfs://ns1{home}/checkpoints\n\
+             high-availability.storageDir: {home}/ha\nstate.checkpoints.dir: {home}/checkpoints\n\
              jobmanager.bind-host: 127.0.0.1\nrest.bind-address: 127.0.0.1\ntaskmanager.bind-host: 127.0.0.1\n\
              jobmanager.memory.process.size: 640m\njobmanager.memory.jvm-metaspace.size: 192m\njobmanager.memory.off-heap.size: 64m\n\
              jobmanager.memory.jvm-overhead.min: 64m\njobmanager.memory.jvm-overhead.max: 64m\ntaskmanager.numberOfTaskSlots: 2\n\
@@ -143,6 +164,7 @@ impl Session {
         );
         command
             .args(OPENS)
+            .args(&self.krb5_option)
             .arg(format!("-Djava.io.tmpdir={}", self.tmp().display()))
             .arg(format!(
                 "-Dlog4j.configurationFile=file:{}/log4j.properties",

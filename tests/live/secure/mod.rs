@@ -5,6 +5,10 @@
 pub(crate) mod certificates;
 mod clusters;
 mod flink_config;
+pub(crate) mod hadoop;
+mod hadoop_operator;
+mod hdfs;
+pub(crate) mod hdfs_servers;
 pub(crate) mod kdc;
 mod kerberos_errors;
 mod rest_errors;
@@ -13,4 +17,5 @@ mod servers;
 mod table;
 mod tls_errors;
 mod watch;
+mod yarn;
 mod zookeeper_errors;

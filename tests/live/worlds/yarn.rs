@@ -1,6 +1,7 @@
 //! Random applications on YARN: does fctl predict whether the next attempt of the ApplicationMaster comes, and what it finds?
 
 use super::draw::{Action, Dice};
+use crate::hdfs::Hdfs;
 use crate::machine::wait;
 use crate::submit::minor;
 use crate::yarn::Yarn;
@@ -118,9 +119,9 @@ fn remove_job_graph(yarn: &Yarn, session: &Session, release: &str) {
         true => "submittedJobGraph",
         false => "submittedExecutionPlan",
     };
-    let files = yarn.hdfs.list(&home);
+    let files = Hdfs::shared().list(&home);
     let graph = files.iter().find(|file| file.path.contains(prefix));
-    yarn.hdfs.rm(&graph.expect("a job graph").path);
+    Hdfs::shared().rm(&graph.expect("a job graph").path);
 }
 
 /// Waits until another attempt runs the job, or until the application has ended. Where each attempt crashes, that can last long.
