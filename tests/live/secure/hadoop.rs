@@ -2,6 +2,7 @@
 
 use super::certificates::{Authority, CA, SERVER, STORE_PASSWORD, StoreType};
 use super::kdc::{Kdc, REALM, path_text};
+use super::secrets;
 use crate::hdfs::Hdfs;
 use crate::machine::java;
 use crate::sites::{self, LOG4J, Site};
@@ -192,21 +193,12 @@ impl Realm {
 
     /// Fails if a text contains a password, a key, a SPNEGO token or a cookie of Hadoop.
     pub(crate) fn assert_no_secret(&self, text: &str) {
-        let mut klist = self.kdc.command("klist");
-        let listed = klist.args(["-k", "-K"]).arg(self.keytab(FLINK)).output();
-        let listed = String::from_utf8(listed.expect("klist runs").stdout).expect("UTF-8");
-        let keys = listed.split("(0x").skip(1);
-        let keys: Vec<&str> = keys.filter_map(|rest| rest.split(')').next()).collect();
-        assert!(!keys.is_empty(), "klist lists no key: {listed}");
-
+        let mut secrets = secrets::all();
+        secrets.extend(secrets::keytab_keys(&self.keytab(FLINK)));
         // In Base64, a token of GSSAPI begins with `YII`.
-        let others = [
-            STORE_PASSWORD,
-            COOKIE_SECRET,
-            "Negotiate YII",
-            "hadoop.auth=",
-        ];
-        for secret in keys.into_iter().chain(others) {
+        secrets.extend([COOKIE_SECRET, "Negotiate YII", "hadoop.auth="].map(str::to_owned));
+
+        for secret in &secrets {
             assert!(!text.contains(secret), "`{secret}` is shown in: {text}");
         }
     }
