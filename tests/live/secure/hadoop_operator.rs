@@ -164,7 +164,8 @@ impl Messages {
         self.add(situation, run, &lines.join("\n"));
     }
 
-    fn add(&mut self, situation: &str, run: &Run, text: &str) {
+    /// Adds the exit code of a run, and a part of its output.
+    pub(crate) fn add(&mut self, situation: &str, run: &Run, text: &str) {
         println!("# {situation}\n{}{}", run.stdout, run.stderr);
         let (code, text) = (run.code, without_run_details(text.trim_end()));
         let _ = writeln!(self.0, "# {situation}: exit code {code}\n{text}\n");

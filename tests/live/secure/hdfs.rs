@@ -229,6 +229,7 @@ fn every_login_and_its_errors() {
 
     let mut messages = Messages::default();
     add_login_errors(&cluster, &mut messages);
+    add_data_transfer_error(&cluster, &mut messages);
     add_denied_removal(&cluster, &mut messages);
     add_web_port_errors(&cluster, &mut messages);
     messages.assert_matches("hdfs.txt");
@@ -254,18 +255,32 @@ fn add_login_errors(cluster: &FlinkOnHdfs, messages: &mut Messages) {
             "core-site.xml does not enable Kerberos",
             new().without_lines("hadoop/core-site.xml", "hadoop.security.authentication"),
         ),
-        (
-            "hdfs-site.xml lacks dfs.data.transfer.protection",
-            new().without_lines("hadoop/hdfs-site.xml", "dfs.data.transfer.protection"),
-        ),
     ];
 
     for (situation, operator) in refused {
         let run = operator.fctl(&["recovery", "check", "--deep"]);
         messages.add_error(situation, &run);
-        // A file that fctl cannot read is not a damaged file.
         run.exits(3);
     }
+}
+
+/// Without `dfs.data.transfer.protection`, fctl can list files but cannot read them. It must not
+/// report such files as damaged.
+fn add_data_transfer_error(cluster: &FlinkOnHdfs, messages: &mut Messages) {
+    let property = "dfs.data.transfer.protection";
+    let operator = cluster
+        .operator()
+        .without_lines("hadoop/hdfs-site.xml", property);
+    let report = check_deeply(&operator);
+    let forecast = &report["data"]["takeover"][0];
+    assert_eq!(forecast["outcome"], "unknown", "{report:#}");
+
+    let run = operator.fctl(&["recovery", "check", "--deep"]);
+    let headline = run.stdout.lines().next().unwrap_or_default();
+    assert!(headline.contains(property), "{run:#?}");
+    // The text before the reason has random names of files.
+    let reason = headline.rsplit("cannot be read: ").next().expect("a text");
+    messages.add(&format!("hdfs-site.xml lacks {property}"), &run, reason);
 }
 
 /// A user who may read the HA data, but not change it, removes nothing.

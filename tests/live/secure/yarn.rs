@@ -220,9 +220,10 @@ fn every_refused_user_and_way() {
         cluster.refused_switchover(&operator, &["--force"]);
     }
 
+    // YARN hides the containers from this user, but the status does not depend on them.
     let stranger = cluster.operator().with_keytab(STRANGER);
-    let status = stranger.fctl(&["status"]);
-    messages.add_lines("status as a user without rights", &status, STRANGER);
+    stranger.wait_for_success(&["status"]);
+
     let no_ticket = cluster.operator().with_args(&["--ticket-cache"]);
     messages.add_error("status without a ticket", &no_ticket.fctl(&["status"]));
 
@@ -246,6 +247,27 @@ fn every_way_without_spnego() {
     let via_cli = ["--via", "cli", "--yarn-command", &yarn_command];
     assert_eq!(cluster.switch_over(&operator, &via_cli), "cli");
     messages.assert_matches("yarn-without-spnego.txt");
+}
+
+/// Without SPNEGO every caller is `dr.who`, to whom YARN's ACLs do not show the attempts. So fctl
+/// cannot know which attempt leads, and says why.
+#[test]
+#[ignore = "needs a KDC, YARN, Flink and ZooKeeper: tests/run secure"]
+fn every_attempt_is_hidden_without_spnego() {
+    let cluster = FlinkOnYarn::start(WebPort::Open, Acls::On, "");
+    let operator = cluster.operator().with_ticket(FLINK);
+    operator.wait_for_success(&["status"]);
+
+    let yarn_command = cluster.yarn_command();
+    let via_cli = ["--via", "cli", "--yarn-command", &yarn_command];
+    let run = operator.fctl(&[&SWITCHOVER[..], &via_cli].concat());
+    let mut messages = Messages::default();
+    messages.add_error("--via cli", &run);
+
+    assert!(run.stderr.contains("SPNEGO"), "{run:#?}");
+    run.exits(4);
+    assert_eq!(cluster.attempt_number(), 1);
+    messages.assert_matches("yarn-hidden-attempts.txt");
 }
 
 /// As on MapReduce Service: Flink's files are in a Kerberized HDFS, and all web ports use HTTPS.
