@@ -7,8 +7,10 @@ use super::hdfs_servers::{KerberizedHdfs, PRIVACY, Protection};
 use super::kdc::path_text;
 use crate::flink::{Cluster, Hadoop, Setup};
 use crate::hdfs::{Hdfs, OWNER};
+use crate::machine::{get, wait};
 use crate::zk::Ensemble;
 use serde_json::Value;
+use std::time::Duration;
 
 /// Where Flink keeps the HA data of the cluster.
 const HA_DIRECTORY: &str = "/flink/ha/orders";
@@ -29,7 +31,7 @@ impl FlinkOnHdfs {
         let hdfs = KerberizedHdfs::start(protection);
         let extra = format!(
             "{}env.java.opts.all: {}\nexecution.checkpointing.num-retained: 3\n\
-             execution.checkpointing.data-inline-threshold: 0\n",
+             execution.checkpointing.data-inline-threshold: 0\nheartbeat.interval: 500 ms\n",
             hdfs.realm.flink_login(),
             hdfs.realm.kdc.java_option()
         );
@@ -76,8 +78,15 @@ impl FlinkOnHdfs {
     /// session. Returns the latest checkpoint that Flink reported before.
     fn crash(&mut self) -> i64 {
         let checkpoint = self.flink.completes(&self.job_id, 0);
-        self.flink.kill(0);
+
+        // The job has to stop first. A JobManager that is killed in the middle of a checkpoint
+        // leaves a new file without a pointer, and `recovery clean` then suspects another writer.
         self.flink.kill_workers();
+        wait("the failure of the job", Duration::from_secs(90), || {
+            let job = get(self.flink.rest[0], &format!("/jobs/{}", self.job_id))?;
+            (job["timestamps"]["RESTARTING"].as_i64()? > 0).then_some(())
+        });
+        self.flink.kill(0);
 
         self.operator().wait_for(&["leader", "status"], |run| {
             run.stdout.starts_with("NO LEADER")
@@ -316,6 +325,9 @@ fn add_web_port_errors(cluster: &FlinkOnHdfs, messages: &mut Messages) {
         let run = operator.fctl(&["recovery", "check"]);
         messages.add_lines(situation, &run, "certificate");
         let output = format!("{}{}", run.stdout, run.stderr);
-        assert!(output.contains("ssl-client.xml"), "{run:#?}");
+        assert!(
+            output.contains("ssl.client.truststore.location"),
+            "{run:#?}"
+        );
     }
 }

@@ -298,7 +298,10 @@ fn every_command_with_https_and_hdfs() {
         "certificate",
     );
     let output = format!("{}{}", status.stdout, status.stderr);
-    assert!(output.contains("ssl-client.xml"), "{status:#?}");
+    assert!(
+        output.contains("ssl.client.truststore.location"),
+        "{status:#?}"
+    );
     messages.assert_matches("yarn-https.txt");
 }
 
