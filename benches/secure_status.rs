@@ -52,7 +52,9 @@ fn main() {
     let kerberos = realm.kerberos_lines("zookeeper/localhost");
     let tls = servers::tls_lines(SERVER, servers::ClientAuth::None);
     let zookeeper = servers::start(&[&kerberos, &tls, servers::REQUIRE_SASL]);
-    let config = flink_config::FlinkConfig::default().kerberos(&realm).creator_acl();
+    let config = flink_config::FlinkConfig::default()
+        .kerberos(&realm)
+        .creator_acl();
     let setup = flink::Setup {
         extra: config.zookeeper_tls(CA, StoreType::Pem).text("1.20.5"),
         ..flink::Setup::default()
@@ -62,7 +64,14 @@ fn main() {
     flink.submit("benchmark");
 
     let mut status = Command::new(env!("CARGO_BIN_EXE_fctl"));
-    status.args(["leader", "status", "--no-rest", "--fail-on", "error", "--conf"]);
+    status.args([
+        "leader",
+        "status",
+        "--no-rest",
+        "--fail-on",
+        "error",
+        "--conf",
+    ]);
     status.arg(flink.conf("jm0", flink.rest[0]));
     let mut alone = Command::new(std::env::current_exe().expect("a path"));
     alone.args(["alone", &quorum]).arg(&realm.flink_keytab);
@@ -74,7 +83,13 @@ fn main() {
         let outputs = (0..150).map(|_| command.output().expect("it runs"));
         let output = outputs.fold(None, |_, next| Some(next)).expect("an output");
         assert!(output.status.success(), "{output:?}");
-        println!("{}", String::from_utf8_lossy(&output.stdout).lines().next().unwrap_or(""));
+        println!(
+            "{}",
+            String::from_utf8_lossy(&output.stdout)
+                .lines()
+                .next()
+                .unwrap_or("")
+        );
     }
     std::thread::sleep(Duration::from_secs(10));
     pairs::report(&mut status, &mut [("the client alone", alone)]);
@@ -97,7 +112,9 @@ async fn read_alone(quorum: &str, keytab: &str, authority: &str) -> usize {
         let reads = level.iter().map(|path| async {
             let (_, names) = futures::join!(client.get_data(path), client.list_children(path));
             let names = names.unwrap_or_default().into_iter();
-            names.map(|name| [path.as_str(), &name].join("/")).collect::<Vec<_>>()
+            names
+                .map(|name| [path.as_str(), &name].join("/"))
+                .collect::<Vec<_>>()
         });
         level = futures::future::join_all(reads).await.concat();
     }

@@ -238,3 +238,23 @@ fn pictures_show_what_the_commands_print() {
         &recorded,
     );
 }
+
+#[test]
+fn the_table_of_failed_logins_quotes_messages_of_real_servers() {
+    let read = |path: &std::path::Path| std::fs::read_to_string(path).expect("a file");
+    let expected = crate::support::files_below(&root().join("tests/live/secure/expected"));
+    let messages: String = expected.iter().map(|file| read(file)).collect();
+
+    let page = read(&root().join("docs/security.md"));
+    let (_, table) = page
+        .split_once("## When a login fails")
+        .expect("the section");
+    let cells = table.lines().filter_map(|row| row.split('|').nth(1));
+    let quotes: Vec<&str> = cells
+        .flat_map(|cell| cell.split('`').skip(1).step_by(2))
+        .collect();
+    assert!(quotes.len() > 20, "{quotes:?}");
+    for quote in quotes {
+        assert!(messages.contains(quote), "no test shows `{quote}`");
+    }
+}

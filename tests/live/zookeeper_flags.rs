@@ -4,8 +4,9 @@
 use crate::ciphers::{STORE_PASSWORD, key_store};
 use crate::fctl::run;
 use crate::flink::{Cluster, Setup};
-use crate::machine::{Dir, Process, ask, get, java, port, wait};
-use crate::{jars, kerberos};
+use crate::jars;
+use crate::machine::{Process, ask, get, java, port, wait};
+use crate::secure::kdc::Kdc;
 use std::path::Path;
 use std::time::Duration;
 
@@ -24,8 +25,8 @@ struct Servers {
     tls_port: u16,
     /// The flags with which a client turns on TLS and trusts the server.
     tls_flags: String,
-    _processes: [Process; 2],
-    dir: Dir,
+    _zookeeper: Process,
+    kdc: Kdc,
 }
 
 /// A JobManager that was just started.
@@ -36,11 +37,11 @@ struct JobManager {
 
 impl Servers {
     fn start() -> Self {
-        let dir = Dir::new("zookeeper-flags");
-        let store = key_store(dir.path());
+        let kdc = Kdc::start();
+        kdc.new_keytab("keytab", &[SERVER_PRINCIPAL, "flink"]);
+        let store = key_store(kdc.dir());
         let (plain_port, tls_port) = (port(), port());
-        let kdc = start_kdc(dir.path());
-        let zookeeper = start_zookeeper(dir.path(), &store, plain_port, tls_port);
+        let zookeeper = start_zookeeper(&kdc, &store, plain_port, tls_port);
 
         let tls_flags = format!(
             "-Dzookeeper.client.secure=true -Dzookeeper.ssl.trustStore.location={} -Dzookeeper.ssl.trustStore.password={STORE_PASSWORD}",
@@ -50,8 +51,8 @@ impl Servers {
             plain_port,
             tls_port,
             tls_flags,
-            _processes: [kdc, zookeeper],
-            dir,
+            _zookeeper: zookeeper,
+            kdc,
         }
     }
 
@@ -60,7 +61,7 @@ impl Servers {
         format!(
             "security.kerberos.login.keytab: {}/keytab\nsecurity.kerberos.login.principal: flink\n\
              security.kerberos.login.use-ticket-cache: false\nsecurity.kerberos.login.contexts: {contexts}\n",
-            self.dir.path().display()
+            self.kdc.dir().display()
         )
     }
 
@@ -73,7 +74,7 @@ impl Servers {
         options: &str,
         first_jars: &[&str],
     ) -> JobManager {
-        let flags = format!("{flags} {}", krb5_flag(self.dir.path()));
+        let flags = format!("{flags} {}", self.kdc.java_option());
         let setup = Setup {
             extra: format!("env.java.opts: {}\n{options}", flags.trim()),
             ..Setup::default()
@@ -140,43 +141,8 @@ impl JobManager {
     }
 }
 
-fn krb5_flag(home: &Path) -> String {
-    format!("-Djava.security.krb5.conf={}/krb5.conf", home.display())
-}
-
-/// Starts a KDC, and writes the keys of Flink and ZooKeeper to the file `keytab`.
-fn start_kdc(home: &Path) -> Process {
-    let address = format!("127.0.0.1:{}", port());
-    let client_conf = format!(
-        "[libdefaults]\n default_realm = FCTL.TEST\n dns_lookup_realm = false\n dns_lookup_kdc = false\n \
-         udp_preference_limit = 1\n[realms]\n FCTL.TEST = {{\n  kdc = {address}\n }}\n"
-    );
-    let server_conf = format!(
-        "[kdcdefaults]\n kdc_listen = {address}\n kdc_tcp_listen = {address}\n[realms]\n FCTL.TEST = {{\n  \
-         database_name = {0}/principal\n  key_stash_file = {0}/stash\n }}\n",
-        home.display()
-    );
-    std::fs::write(home.join("krb5.conf"), client_conf).expect("a file");
-    std::fs::write(home.join("kdc.conf"), server_conf).expect("a file");
-
-    kerberos::run(home, "kdb5_util", &["create", "-s", "-P", "master"]);
-    for name in [SERVER_PRINCIPAL, "flink"] {
-        let add = format!("addprinc -randkey {name}");
-        let export = format!("ktadd -k {}/keytab {name}", home.display());
-        for request in [add, export] {
-            kerberos::run(home, "kadmin.local", &["-q", &request]);
-        }
-    }
-
-    let mut command = kerberos::command(home, "krb5kdc");
-    let kdc = Process::start(command.arg("-n"), home.join("kdc.log"));
-    wait("the KDC", LIMIT, || {
-        std::net::TcpStream::connect(&address).ok()
-    });
-    kdc
-}
-
-fn start_zookeeper(home: &Path, store: &Path, plain_port: u16, tls_port: u16) -> Process {
+fn start_zookeeper(kdc: &Kdc, store: &Path, plain_port: u16, tls_port: u16) -> Process {
+    let home = kdc.dir();
     let (home_text, store_text) = (home.display(), store.display());
     let config = format!(
         "dataDir={home_text}/data\nadmin.enableServer=false\nclientPort={plain_port}\nclientPortAddress=127.0.0.1\n\
@@ -194,7 +160,7 @@ fn start_zookeeper(home: &Path, store: &Path, plain_port: u16, tls_port: u16) ->
 
     let mut command = java("192m");
     command
-        .arg(krb5_flag(home))
+        .arg(kdc.java_option())
         .arg(format!(
             "-Djava.security.auth.login.config={home_text}/jaas.conf"
         ))

@@ -323,7 +323,7 @@ fn read_files(
         Err(error) if options.only.is_none() && reading.is_some() => {
             match &error {
                 Error::Login { message, help } => {
-                    unread.skip("storage", format!("{message}; {help}"))
+                    unread.skip("storage", format!("{message}; {help}"));
                 }
                 other => unread.skip("storage", other),
             }
