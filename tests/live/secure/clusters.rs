@@ -165,7 +165,6 @@ impl SecuredCluster {
             let args = [command, &["--conf", &self.scene.conf, "-D", &option]].concat();
             let run = self.scene.fctl(&args);
             let output = format!("{}{}", run.stdout, run.stderr);
-            println!("{command:?} with a refused login: {output}");
             secrets::assert_hidden(&self.secrets, &output);
             assert!(
                 run.code != 0 && !output.contains("start ZooKeeper"),
