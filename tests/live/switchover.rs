@@ -230,8 +230,9 @@ impl Scene {
         let repair = [
             "recovery", "repair", "--apply", "--yes", "--force", "/orders",
         ];
-        self.fctl(&[&repair[..], &["--conf", &self.conf]].concat())
-            .exits(0);
+        let history = self.history();
+        let files = ["--conf", &self.conf, "--audit-log", &history];
+        self.fctl(&[&repair[..], &files].concat()).exits(0);
         let check = ["recovery", "check", "--format", "json", "--conf"];
         let left = self.fctl(&[&check[..], &[&self.conf]].concat()).rules();
         assert!(!left.contains(&"ST002".to_owned()), "{left:?}");
