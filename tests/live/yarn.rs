@@ -141,6 +141,12 @@ impl Yarn {
         self.get(self.http[active], &format!("/ws/v1/cluster{path}"))
     }
 
+    /// What an application answers through the proxy of the active ResourceManager.
+    pub(crate) fn ask_through_proxy(&self, application: &str, path: &str) -> Option<Value> {
+        let active = self.active()?;
+        self.get(self.http[active], &format!("/proxy/{application}{path}"))
+    }
+
     fn get(&self, port: u16, path: &str) -> Option<Value> {
         match &self.kerberos {
             Some(kerberos) => kerberos.realm.get(port, path),

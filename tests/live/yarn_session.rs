@@ -222,7 +222,12 @@ impl Session {
 
     /// What the leader's REST API answers.
     pub(crate) fn ask(&self, yarn: &Yarn, path: &str) -> Option<Value> {
-        get(self.rest(yarn)?, path)
+        match self.rest(yarn) {
+            Some(port) => get(port, path),
+            // YARN's ACLs hide the port from a caller who cannot log in.
+            None if yarn.kerberos.is_some() => yarn.ask_through_proxy(&self.app, path),
+            None => None,
+        }
     }
 
     /// The newest checkpoint that a job has completed; 0 for none.
