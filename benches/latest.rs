@@ -17,6 +17,7 @@ mod jars;
 #[expect(dead_code, reason = "the live suite uses the rest")]
 mod machine;
 #[path = "../tests/live/sites.rs"]
+#[expect(dead_code, reason = "the live suite uses the rest")]
 mod sites;
 
 use futures::StreamExt as _;

@@ -24,6 +24,7 @@ mod load;
 mod machine;
 mod raw;
 #[path = "../tests/live/sites.rs"]
+#[expect(dead_code, reason = "the live suite uses the rest")]
 mod sites;
 #[path = "../tests/live/zk.rs"]
 #[expect(dead_code, reason = "the live suite uses the rest")]
