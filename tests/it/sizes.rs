@@ -212,6 +212,9 @@ fn a_long_text_with_many_aliases() {
         }
     }
 
+    // TaskManagers can come from outside. Otherwise MA022 would depend on the files around this one.
+    text += "networks:\n  default:\n    external: true\n";
+
     let (_directory, path) = temporary("docker-compose.yml", text.as_bytes());
     let run = fctl(["validate", &path]).through(&["/usr/bin/prlimit", "--as=1500000000"]);
     assert!(run.run().exits(3).stderr.contains("FLINK_PROPERTIES"));
