@@ -12,6 +12,7 @@ pub mod ignore_comments;
 pub mod jaas;
 pub mod java;
 pub mod java_properties;
+pub mod kubeconfig;
 pub mod legacy;
 pub mod manifest;
 pub mod masters;

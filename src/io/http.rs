@@ -1,12 +1,15 @@
-//! The HTTP clients of fctl. They use no proxy, follow no redirect, and limit the time and the
-//! length of each answer.
+//! The HTTP clients of fctl. They follow no redirect, and limit the time and the length of each
+//! answer. Only the client of `io/kubernetes` uses the proxy of the environment.
 
 use super::limits::MAX_ANSWER_BYTES;
-use super::login::{self, LoginFailure, Tls};
+use super::login::{self, LoginFailure, Tls, lock};
+use futures::future::BoxFuture;
 use reqwest::header::{AUTHORIZATION, COOKIE, HeaderName, LOCATION, WWW_AUTHENTICATE};
 use reqwest::{RequestBuilder, Response, StatusCode};
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::error::Error;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 /// The most JSON values in an answer. They are limited because `[0,0,...]` takes forty times its
@@ -20,8 +23,45 @@ pub struct Client {
     tls: Option<&'static Tls>,
     /// True if the server may ask for SPNEGO. Flink's own server never does.
     is_hadoop: bool,
-    /// The URL of a JobManager, and that of YARN's proxy, which gets the requests instead.
-    proxy: Option<(String, &'static str)>,
+    /// The URL of a JobManager, and the proxy that gets the requests for it instead.
+    proxy: Option<(String, RestProxy)>,
+}
+
+/// What forwards requests to a JobManager that this machine cannot reach.
+#[derive(Debug, Clone)]
+enum RestProxy {
+    /// The URL of YARN's proxy for the application.
+    Yarn(&'static str),
+    /// A tunnel, and the time limit of a request.
+    Tunnel(Arc<dyn Tunnel>, Duration),
+}
+
+/// The status and the body of an answer.
+pub(crate) type TunnelAnswer = Result<(StatusCode, Vec<u8>), Unanswered>;
+
+/// Forwards requests to one JobManager with a client and a login of its own, as the pod proxy of
+/// Kubernetes does.
+pub(crate) trait Tunnel: std::fmt::Debug + Send + Sync {
+    /// As [`Client::exchange`], for a path such as `/overview`.
+    fn exchange<'a>(
+        &'a self,
+        path: &'a str,
+        request: &'a (dyn Fn(&reqwest::Client, &str) -> RequestBuilder + Sync),
+    ) -> BoxFuture<'a, TunnelAnswer>;
+}
+
+/// The tunnels by the URL of their JobManager.
+static TUNNELS: Mutex<BTreeMap<String, Arc<dyn Tunnel>>> = Mutex::new(BTreeMap::new());
+
+/// Makes each later [`client`] for the JobManager at `url` use the tunnel.
+pub(crate) fn use_tunnel(url: &str, tunnel: Arc<dyn Tunnel>) {
+    lock(&TUNNELS).insert(url.trim_end_matches('/').to_owned(), tunnel);
+}
+
+/// True if fctl reads a REST API through a proxy. Then a port that refuses this machine says
+/// nothing about its process.
+pub(crate) fn uses_rest_proxy() -> bool {
+    login::current().rest_proxy.get().is_some() || !lock(&TUNNELS).is_empty()
 }
 
 /// A client for the REST API of the JobManager at `url`. The deadline is for connecting, and for
@@ -31,11 +71,22 @@ pub struct Client {
 /// Fails if TLS cannot be set up.
 pub(crate) fn client(url: &str, deadline: Duration) -> Result<Client, String> {
     let logins = login::current();
+    let job_manager = url.trim_end_matches('/').to_owned();
+
+    let tunnel = lock(&TUNNELS).get(&job_manager).cloned();
+    if let Some(tunnel) = tunnel {
+        return Ok(Client {
+            proxy: Some((job_manager, RestProxy::Tunnel(tunnel, deadline))),
+            // The tunnel has its own TLS, so Flink's key stores are not read.
+            ..plain_client("http:", deadline)?
+        });
+    }
+
     let Some(proxy) = logins.rest_proxy.get() else {
         return Client::new(url, deadline, || logins.flink_tls());
     };
     Ok(Client {
-        proxy: Some((url.trim_end_matches('/').to_owned(), proxy)),
+        proxy: Some((job_manager, RestProxy::Yarn(proxy))),
         ..hadoop_client(proxy, deadline)?
     })
 }
@@ -95,11 +146,18 @@ impl Client {
     pub(crate) async fn exchange(
         &self,
         url: &str,
-        request: impl Fn(&reqwest::Client, &str) -> RequestBuilder,
+        request: impl Fn(&reqwest::Client, &str) -> RequestBuilder + Sync,
     ) -> Result<(StatusCode, Vec<u8>), Unanswered> {
-        let proxied = self.proxy.as_ref().and_then(|(job_manager, proxy)| {
-            Some(format!("{proxy}{}", url.strip_prefix(job_manager)?))
-        });
+        let route = (self.proxy.as_ref())
+            .and_then(|(job_manager, proxy)| Some((proxy, url.strip_prefix(job_manager)?)));
+        let proxied = match route {
+            Some((RestProxy::Yarn(proxy), path)) => Some(format!("{proxy}{path}")),
+            Some((RestProxy::Tunnel(tunnel, deadline), path)) => {
+                let answer = tokio::time::timeout(*deadline, tunnel.exchange(path, &request)).await;
+                return answer.map_err(|_| Unanswered::new("operation timed out".to_owned()))?;
+            }
+            None => None,
+        };
         let url = proxied.as_deref().unwrap_or(url);
 
         let logging_in = async {
@@ -192,6 +250,21 @@ pub(crate) struct Unanswered {
 }
 
 impl Unanswered {
+    pub(crate) const fn new(cause: String) -> Self {
+        Self {
+            cause,
+            refused: false,
+            login: None,
+        }
+    }
+
+    pub(crate) fn too_large() -> Self {
+        Self::new(format!(
+            "the answer is larger than {} MiB",
+            MAX_ANSWER_BYTES >> 20
+        ))
+    }
+
     fn of_login(failure: &LoginFailure) -> Self {
         Self {
             cause: failure.to_string(),
@@ -238,11 +311,7 @@ async fn read_body(mut answer: Response) -> Result<Vec<u8>, Unanswered> {
     let mut body = Vec::new();
     while let Some(chunk) = answer.chunk().await? {
         if (body.len() + chunk.len()) as u64 > MAX_ANSWER_BYTES {
-            return Err(Unanswered {
-                cause: format!("the answer is larger than {} MiB", MAX_ANSWER_BYTES >> 20),
-                refused: false,
-                login: None,
-            });
+            return Err(Unanswered::too_large());
         }
         body.extend_from_slice(&chunk);
     }

@@ -23,6 +23,16 @@ pub const MAX_LINE_BYTES: u64 = 64 << 20;
 /// with ten thousand jobs has five million bytes.
 pub const MAX_ANSWER_BYTES: u64 = 16 << 20;
 
+/// A list of a Kubernetes API server, with all its pages. A ConfigMap has up to 1 MiB, and that of
+/// a job a few kilobytes.
+pub const MAX_API_ANSWER_BYTES: u64 = 128 << 20;
+
+/// The objects in such a list. Kubernetes supports 150,000 pods. This is a number, not a size.
+pub const MAX_API_OBJECTS: usize = 200_000;
+
+/// Each output stream of a kubeconfig's login command. A token has a few kilobytes.
+pub const MAX_LOGIN_OUTPUT_BYTES: u64 = 1 << 20;
+
 /// The znodes of a cluster: five times those of a cluster with a hundred thousand pointers. This is a
 /// number, not a size.
 pub const MAX_ZNODES: usize = 1_000_000;

@@ -8,6 +8,7 @@ pub mod files;
 mod hadoop_web;
 pub mod history;
 mod http;
+pub mod kubernetes;
 pub mod limits;
 pub mod lock;
 pub mod login;

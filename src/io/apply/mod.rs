@@ -5,6 +5,7 @@
 
 pub mod agreement;
 pub mod command;
+pub mod config_maps;
 mod files;
 pub mod method;
 pub mod session;

@@ -185,7 +185,7 @@ pub(super) fn is_yaml(path: &Path) -> bool {
 }
 
 /// True if a file belongs to the user who runs fctl, or to root.
-pub(super) fn is_own_file(metadata: &std::fs::Metadata) -> bool {
+pub(crate) fn is_own_file(metadata: &std::fs::Metadata) -> bool {
     use std::os::unix::fs::MetadataExt as _;
     [0, rustix::process::geteuid().as_raw()].contains(&metadata.uid())
 }

@@ -11,9 +11,11 @@ mod search;
 pub mod write;
 
 pub use bounds::Bounds;
+pub(super) use bounds::is_own_file;
 pub use config_file::{Beside, ConfigFile};
 pub use discover::{InputPath, default_place, find_config_files, is_trusted};
 pub use lines::lines;
+pub(super) use read::read_file_with_metadata;
 pub use read::{below, read_file, read_stdin};
 
 use std::sync::Once;

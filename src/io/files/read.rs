@@ -34,6 +34,15 @@ pub fn read_file(path: &Path) -> Result<Vec<u8>, Error> {
     read_limited(file, &path_text(path), size)
 }
 
+/// As [`read_file`], with the metadata of the very file that was read. The path may name another
+/// file by the time of a second look.
+pub(crate) fn read_file_with_metadata(path: &Path) -> Result<(Vec<u8>, Metadata), Error> {
+    let name = path_text(path);
+    let (file, size) = open(path, MAX_FILE_BYTES, "name a file")?;
+    let metadata = file.metadata().map_err(|error| unreadable(&name, &error))?;
+    Ok((read_limited(file, &name, size)?, metadata))
+}
+
 /// Opens a regular file, and returns it with its size in bytes. Anything else is refused: reading
 /// from a pipe could wait forever. A file above the limit is refused before it is read.
 pub(super) fn open(path: &Path, limit: u64, help: &str) -> Result<(File, u64), Error> {

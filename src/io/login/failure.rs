@@ -57,7 +57,7 @@ pub(super) fn read(kind: &str, path: &str, help: &str) -> Result<Vec<u8>, LoginF
 }
 
 /// Locks a value that stays valid if a thread panics.
-pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 

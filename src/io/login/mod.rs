@@ -14,6 +14,7 @@ mod key_store;
 mod keytab;
 mod krb5_conf;
 mod names;
+mod pem;
 mod places;
 mod sasl;
 mod tls;
@@ -23,13 +24,14 @@ mod zookeeper;
 
 pub use failure::{LoginFailure, LoginNote, take_notes};
 pub(crate) use kerberos::TicketSource;
+pub(crate) use pem::{PemKeyPair, ServerTrust};
 pub use places::Places;
 pub(crate) use tls::Tls;
 pub(crate) use zookeeper::{TLS_HELP, ZooKeeperLogin};
 
 use crate::flink::login::{LoginSettings, TlsSettings};
 use crate::io::runtime::side_by_side;
-pub(crate) use failure::note;
+pub(crate) use failure::{lock, note};
 use kerberos::{Identity, Kerberos, Krb5File};
 use std::path::Path;
 use std::sync::{Arc, LazyLock, OnceLock};

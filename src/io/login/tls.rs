@@ -3,10 +3,11 @@
 use super::failure::LoginFailure;
 use super::key_store::{self, KeyStore, StoreKind};
 use super::names;
-use super::verifier::{self, Verifier};
+use super::pem::{PemKeyPair, ServerTrust};
+use super::verifier::{self, CheckRules, Verifier};
 use crate::flink::login::{StoreFile, TlsSettings};
 use rustls::crypto::CryptoProvider;
-use rustls::pki_types::ServerName;
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use rustls::{AlertDescription, CertificateError, ClientConfig};
 use std::error::Error;
@@ -31,6 +32,15 @@ pub(super) struct TlsService {
     /// True if the certificates of the system count beside those of a trust store.
     pub(super) always_trusts_system: bool,
 }
+
+static KUBERNETES_TLS: TlsService = TlsService {
+    no_trust_store: "add the cluster's certificate-authority to the kubeconfig",
+    no_key_store: "choose a context whose user has a client-certificate",
+    wrong_name: "use one of those names in `server` or `tls-server-name` of the kubeconfig",
+    not_tls: "check the `server` of the context; `kubectl proxy` needs http://",
+    no_cipher: "allow TLS 1.2 or 1.3 with ECDHE and AES-GCM on the server (--tls-cipher-suites)",
+    always_trusts_system: false,
+};
 
 /// A TLS client.
 #[derive(Debug)]
@@ -64,14 +74,72 @@ impl Tls {
             system: OnceLock::new(),
             distrust: distrust(trust_store, trust_failure.as_ref(), service),
             wrong_name_help: settings.checks_host_name.then_some(service.wrong_name),
+            rules: CheckRules::Java,
         };
-        let builder = ClientConfig::builder_with_provider(Arc::clone(&provider))
+        let own_key = (settings.key_store.as_ref()).map(|file| own_key(file, &provider));
+
+        Ok(Self {
+            trust_failure,
+            ..Self::with_verifier(verifier, own_key, service)?
+        })
+    }
+
+    /// The client for a Kubernetes API server. Fails if a certificate or the key cannot be used.
+    pub(crate) fn for_kubernetes(
+        trust: &ServerTrust,
+        key_pair: Option<&PemKeyPair>,
+    ) -> Result<Self, LoginFailure> {
+        let service = &KUBERNETES_TLS;
+        let provider = Arc::new(rustls::crypto::ring::default_provider());
+        let own_key = key_pair.map(|pair| {
+            let origin = &pair.origin;
+            certified_key(pair.chain(), pair.private_key(), origin, &provider).map_err(|failure| {
+                failure.during(&format!("cannot use the client key of {origin}"))
+            })
+        });
+        let own_key = own_key.transpose()?;
+
+        let server_name = trust.server_name.clone().map(ServerName::try_from);
+        let server_name = server_name.transpose().map_err(|_| {
+            LoginFailure::new(
+                "tls-server-name is not a host name",
+                "correct the kubeconfig",
+            )
+        })?;
+        let verifier = Verifier {
+            provider,
+            trusted: trust.issuers()?,
+            fingerprints: Vec::new(),
+            trusts_system: trust.authority_pem.is_none(),
+            system: OnceLock::new(),
+            distrust: match trust.authority_pem {
+                Some(_) => LoginFailure::new(
+                    format!("is not trusted by {}", trust.authority_text),
+                    "if the cluster was created again, get its new kubeconfig",
+                ),
+                None => distrust(None, None, service),
+            },
+            wrong_name_help: Some(service.wrong_name),
+            rules: if trust.accepts_any {
+                CheckRules::None
+            } else {
+                CheckRules::Kubectl(server_name)
+            },
+        };
+        Self::with_verifier(verifier, own_key.map(Ok), service)
+    }
+
+    fn with_verifier(
+        verifier: Verifier,
+        own_key: Option<Result<(CertifiedKey, String), LoginFailure>>,
+        service: &'static TlsService,
+    ) -> Result<Self, LoginFailure> {
+        let builder = ClientConfig::builder_with_provider(Arc::clone(&verifier.provider))
             .with_safe_default_protocol_versions()
             .map_err(|error| LoginFailure::new(error.to_string(), "this is a bug in fctl"))?
             .dangerous()
             .with_custom_certificate_verifier(Arc::new(verifier));
 
-        let own_key = (settings.key_store.as_ref()).map(|file| own_key(file, &provider));
         let config = match &own_key {
             Some(Ok((key, _))) => {
                 builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(key.clone())))
@@ -81,7 +149,7 @@ impl Tls {
         Ok(Self {
             config: Arc::new(config),
             service,
-            trust_failure,
+            trust_failure: None,
             own_certificate: own_key.map(|own| own.map(|(_, text)| text)),
         })
     }
@@ -175,28 +243,34 @@ fn own_key(
     provider: &CryptoProvider,
 ) -> Result<(CertifiedKey, String), LoginFailure> {
     let KeyStore { chain, key, .. } = key_store::read(file, StoreKind::Key)?;
-    let unusable = |reason: &str, help: &str| {
-        let message = format!("cannot use the key store {}: {reason}", file.path);
-        LoginFailure::new(message, help)
-    };
+    certified_key(chain, key, &file.path, provider)
+        .map_err(|failure| failure.during(&format!("cannot use the key store {}", file.path)))
+}
 
+/// A key with its certificates, and the first of them in words. `origin` is where they come from.
+fn certified_key(
+    chain: Vec<CertificateDer<'static>>,
+    key: Option<PrivateKeyDer<'static>>,
+    origin: &str,
+    provider: &CryptoProvider,
+) -> Result<(CertifiedKey, String), LoginFailure> {
     let signer = key.and_then(|key| provider.key_provider.load_private_key(key).ok());
     let certificate = chain.first().and_then(|der| verifier::parse(der).ok());
     let (Some(signer), Some(certificate)) = (signer, certificate) else {
-        return Err(unusable(
+        return Err(LoginFailure::new(
             "fctl does not support its kind of key",
             "use an RSA key of 2048 to 4096 bits, or an EC key on P-256 or P-384",
         ));
     };
     let public_key = signer.public_key();
     if public_key.is_some_and(|own| own.as_ref() != certificate.public_key().raw) {
-        return Err(unusable(
+        return Err(LoginFailure::new(
             "the key does not belong to the certificate",
             "put the certificate of this key first into the file",
         ));
     }
 
-    let text = format!("{} of {}", certificate.subject(), file.path);
+    let text = format!("{} of {origin}", certificate.subject());
     Ok((CertifiedKey::new(chain, signer), text))
 }
 

@@ -1,4 +1,4 @@
-//! Checks the certificate of a server as Java does.
+//! Checks the certificate of a server as Java does, or as kubectl does.
 //!
 //! rustls alone refuses certificates that are common on Hadoop clusters: self-signed ones that are
 //! marked as a CA, those of X.509 version 1, and those that name their host only in the CN.
@@ -36,6 +36,18 @@ pub(super) struct Verifier {
     pub(super) distrust: LoginFailure,
     /// What to do about a certificate for another host. `None` if names are not checked.
     pub(super) wrong_name_help: Option<&'static str>,
+    pub(super) rules: CheckRules,
+}
+
+/// Whose checks a [`Verifier`] repeats.
+#[derive(Debug)]
+pub(super) enum CheckRules {
+    Java,
+    /// The dates always count, and DNS is not asked for other names of the host. If a name is
+    /// given, the certificate must have it instead of the host.
+    Kubectl(Option<ServerName<'static>>),
+    /// Any certificate is accepted.
+    None,
 }
 
 impl ServerCertVerifier for Verifier {
@@ -48,9 +60,16 @@ impl ServerCertVerifier for Verifier {
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
         let certificate = parse(der)?;
+        let server = match &self.rules {
+            CheckRules::None => return Ok(ServerCertVerified::assertion()),
+            CheckRules::Kubectl(Some(name)) => name,
+            CheckRules::Kubectl(None) | CheckRules::Java => server,
+        };
+        let is_java = matches!(self.rules, CheckRules::Java);
+
         let checked = if !self.fingerprints.is_empty() {
             self.check_fingerprint(der)
-        } else if self.trusted.contains(der) {
+        } else if self.trusted.contains(der) && (is_java || is_valid_at(&certificate, now)) {
             // Java does not look at the dates of a certificate that is in the trust store itself.
             Ok(())
         } else if self.is_issued_by_trusted(&certificate, der, intermediates, now) {
@@ -193,7 +212,8 @@ impl Verifier {
         };
         let has_reverse_name =
             || names::is_address(host) && names::reverse_name(host).is_some_and(|name| fits(&name));
-        if fits(host) || has_address() || has_reverse_name() {
+        let asks_dns = matches!(self.rules, CheckRules::Java);
+        if fits(host) || (asks_dns && (has_address() || has_reverse_name())) {
             return Ok(());
         }
         let others = crate::words::shortened(&named.join(", "));

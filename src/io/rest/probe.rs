@@ -70,7 +70,7 @@ pub async fn switch_to_proxy(url: String, proxy: String, timeout: Duration) -> b
 /// True if all ports that a JobManager publishes refuse connections, so its process is gone.
 pub async fn is_gone(ports: Vec<PublishedPort>, deadline: Duration) -> bool {
     // The ports refuse this machine even while the process runs.
-    if login::current().rest_proxy.get().is_some() {
+    if crate::io::http::uses_rest_proxy() {
         return false;
     }
 
