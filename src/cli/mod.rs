@@ -140,6 +140,8 @@ pub struct ClusterRequest<'a> {
     pub is_about_one: bool,
     /// False if the command can do without a Flink configuration.
     pub needs_configuration: bool,
+    /// True for `cluster list --all-namespaces`.
+    pub is_about_all_namespaces: bool,
 }
 
 impl Command {
@@ -184,6 +186,7 @@ impl Command {
             writes,
             is_about_one,
             needs_configuration,
+            is_about_all_namespaces: matches!(self, Self::Cluster(ClusterCommand::List(args)) if args.all_namespaces),
         })
     }
 }

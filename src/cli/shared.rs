@@ -72,13 +72,15 @@ pub struct LiveArgs {
     /// Flink configuration of the cluster: a file or a conf directory
     ///
     /// The default is $FLINK_CONF_DIR or $FLINK_HOME/conf if the variable is set, else ./conf or
-    /// the current directory.
+    /// the current directory. Without one, fctl looks for the cluster in Kubernetes, if there is a
+    /// kubeconfig.
     #[arg(long, value_name = "PATH")]
     pub conf: Option<String>,
     /// ZooKeeper servers, instead of those in the configuration
     #[arg(long, value_name = "HOST:PORT,...", value_parser = quorum)]
     pub quorum: Option<String>,
-    /// Cluster-id, instead of the one in the configuration; on YARN the application id
+    /// Cluster-id, instead of the one in the configuration; on YARN the application id, on
+    /// Kubernetes kubernetes.cluster-id
     #[arg(long, value_name = "ID")]
     pub cluster_id: Option<String>,
     /// Set a Flink option, as Flink's own -D does; overrides the same key in the file
@@ -109,10 +111,47 @@ pub struct LiveArgs {
     #[arg(long, value_name = "DIR", value_parser = hadoop_directory)]
     pub hadoop_conf: Option<String>,
     /// Read a recorded cluster (a file of `fctl snapshot`) instead of a running one
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["quorum", "conf", "cluster_id", "app", "rm", "hadoop_conf"])]
+    ///
+    /// It can also be the output of `kubectl get configmaps -o json`; `-` reads that from standard
+    /// input.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["quorum", "conf", "app", "rm", "hadoop_conf"])]
     pub from: Option<String>,
     #[command(flatten)]
+    pub kubernetes: KubernetesArgs,
+    #[command(flatten)]
     pub login: LoginArgs,
+}
+
+/// Where a cluster is whose leader Kubernetes elects.
+#[derive(Debug, Clone, Default, Args)]
+pub struct KubernetesArgs {
+    /// Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]
+    #[arg(short = 'n', long, value_name = "NAME", conflicts_with_all = ["quorum", "app", "rm"])]
+    pub namespace: Option<String>,
+    /// Context of the kubeconfig [default: the current one]
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["quorum", "app", "rm", "from"])]
+    pub context: Option<String>,
+    /// Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["quorum", "app", "rm", "from"])]
+    pub kubeconfig: Option<String>,
+    /// REST API of a leader on Kubernetes, for example the local end of kubectl port-forward
+    #[arg(long, value_name = "URL", value_parser = rest_url, conflicts_with_all = ["quorum", "app", "rm", "from"])]
+    pub rest: Option<String>,
+}
+
+impl KubernetesArgs {
+    /// True if one of the flags says that the cluster is on Kubernetes.
+    pub fn is_given(&self) -> bool {
+        let all = [&self.namespace, &self.context, &self.kubeconfig, &self.rest];
+        all.iter().any(|value| value.is_some())
+    }
+}
+
+/// Accepts `http://HOST:PORT` and `https://HOST:PORT`.
+fn rest_url(text: &str) -> Result<String, String> {
+    let url = crate::cluster::address::rest_url(text);
+    let url = url.ok_or("write a URL with a port, for example http://localhost:8081")?;
+    Ok(url.to_owned())
 }
 
 /// A Kerberos login instead of the one in Flink's configuration.
@@ -144,6 +183,7 @@ impl LiveArgs {
             rm: Vec::new(),
             hadoop_conf: None,
             from: None,
+            kubernetes: KubernetesArgs::default(),
             login: LoginArgs::default(),
         }
     }

@@ -45,6 +45,7 @@ impl Cluster {
             components: reader.components(&queue, &jobs),
             denied: reader.denied(),
             election: reader.election_nodes(),
+            kubernetes: None,
             detected,
             queue,
             jobs,

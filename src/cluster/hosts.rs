@@ -193,7 +193,10 @@ impl HostEvidence<'_> {
         let standby_hosts = standbys.map(|session| self.inferred_host(session));
         match any_host(standby_hosts, &is_wanted) {
             Some(true) => HostRole::Standby,
-            Some(false) if is_leader == Some(false) => HostRole::None,
+            // ConfigMaps do not show standby JobManagers.
+            Some(false) if is_leader == Some(false) && self.cluster.kubernetes.is_none() => {
+                HostRole::None
+            }
             _ => HostRole::Unknown,
         }
     }

@@ -69,10 +69,15 @@ pub fn job_problems<'a>(live: &'a Live, cluster: &Cluster) -> Vec<JobProblem<'a>
                 job,
                 JobProblemKind::NoAddress,
                 format!("no task of {} runs", job.words()),
-                "the address of the job is missing in ZooKeeper, so the TaskManagers do not find it",
+                format!(
+                    "the address of the job is missing in {}, so the TaskManagers do not find it",
+                    cluster.service_name()
+                ),
             ));
         }
-        let stored = cluster.jobs.binary_search_by(|stored| stored.id.cmp(&job.id));
+        let stored = cluster
+            .jobs
+            .binary_search_by(|stored| stored.id.cmp(&job.id));
         let stored = stored.ok().map(|index| &cluster.jobs[index]);
         find_problem(job, stored, rest, live.at_ms)
     });

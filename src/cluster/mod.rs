@@ -1,15 +1,17 @@
 //! A running cluster as one value: leaders, queues, jobs and pointers to stored files. A znode that
 //! cannot be decoded is reported, and does not stop the reading of the others.
 //!
-//! Not here: asking ZooKeeper, YARN and Flink, which is in `io`; what a configuration means, which
-//! is in `flink`.
+//! Not here: asking ZooKeeper, Kubernetes, YARN and Flink, which is in `io`; what a configuration
+//! means, which is in `flink`.
 
 pub mod address;
 pub mod changes;
+mod from_config_maps;
 mod from_znodes;
 pub mod hosts;
 pub mod java;
 pub mod jobs;
+pub mod kubernetes;
 pub mod namespaces;
 pub mod past;
 pub mod place;
@@ -21,6 +23,7 @@ pub mod yarn;
 pub mod zookeeper;
 
 use java::graph::DecodeFailure;
+use kubernetes::lease::Lease;
 use storage::kind::FileKind;
 use zookeeper::layout::{self, Detected};
 use zookeeper::leader_info::LeaderInfo;
@@ -116,11 +119,16 @@ pub struct Pointer {
     pub locks: Box<[i64]>,
     /// True where Flink treats it as deleted: from 1.15, a pointer without any child.
     pub deleted: bool,
-    /// When it was written, in milliseconds.
+    /// When it was written, in milliseconds. 0 if that is not known: a ConfigMap does not say it.
     pub written: i64,
 }
 
 impl Pointer {
+    /// When it was written, in milliseconds, if that is known.
+    pub fn written_at(&self) -> Option<i64> {
+        Some(self.written).filter(|ms| *ms != 0)
+    }
+
     /// Decodes the state handle that the pointer contains. The handles are not kept in memory,
     /// because a namespace can have a hundred thousand pointers.
     ///
@@ -159,10 +167,25 @@ impl Job {
     }
 }
 
-/// What fctl knows of a cluster from the znodes of its namespace.
+/// What only a cluster in ConfigMaps has.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct OnKubernetes {
+    /// The lease of the dispatcher. `None` if its ConfigMap does not exist.
+    pub lease: Option<Lease>,
+    /// True for an application cluster. Its `main()` submits the job at each start, so the job needs
+    /// no stored job graph.
+    pub is_application: bool,
+    /// The pointers that are not Base64. Flink crashes at these, but skips others that it cannot
+    /// decode.
+    pub not_base64: Vec<String>,
+    /// The job id and the path of each checkpoint counter that is not a number.
+    pub broken_counters: Vec<(String, String)>,
+}
+
+/// What fctl knows of a cluster from the znodes of its namespace, or from its ConfigMaps.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Cluster {
-    /// The path of root and cluster-id together.
+    /// The path of root and cluster-id together. On Kubernetes, `NAMESPACE/ID`.
     pub namespace: String,
     /// The layouts that fit, and nodes that belong to none of them.
     pub detected: Detected,
@@ -175,12 +198,46 @@ pub struct Cluster {
     pub denied: Vec<String>,
     /// The znodes below which leaders are elected and published.
     pub election: Vec<String>,
+    /// `None` for a cluster in ZooKeeper.
+    pub kubernetes: Option<OnKubernetes>,
 }
 
 /// The components that every cluster has.
 pub(super) const COMPONENTS: [&str; 3] = ["dispatcher", "resource_manager", "rest_server"];
 
 impl Cluster {
+    /// What keeps the pointers, for messages.
+    pub const fn service_name(&self) -> &'static str {
+        match self.kubernetes {
+            Some(_) => "Kubernetes",
+            None => "ZooKeeper",
+        }
+    }
+
+    /// True for an application cluster on Kubernetes.
+    pub fn is_application(&self) -> bool {
+        self.kubernetes
+            .as_ref()
+            .is_some_and(|own| own.is_application)
+    }
+
+    /// True if the next leader starts this job.
+    pub fn starts_job(&self, job: &Job) -> bool {
+        let has_graph = job.graph.as_ref().is_some_and(|graph| !graph.deleted);
+        // The operator deletes the job graph before each start. With several jobs, fctl cannot tell
+        // which of them the application submits again.
+        has_graph || (self.is_application() && self.jobs.len() == 1)
+    }
+
+    /// True if a JobManager that cannot decode this pointer skips it. Otherwise it crashes.
+    pub fn skips_undecodable(&self, kind: FileKind, path: &str) -> bool {
+        match &self.kubernetes {
+            None => kind == FileKind::Checkpoint,
+            Some(own) if own.not_base64.iter().any(|other| other == path) => false,
+            Some(_) => kind == FileKind::Checkpoint || self.is_single_election(),
+        }
+    }
+
     /// A znode of the election that fctl is not allowed to read. It may hide who the leader is.
     pub fn unreadable_election_node(&self) -> Option<&str> {
         let is_in_election = |path: &str| {

@@ -1,5 +1,6 @@
 //! Where the znodes of a cluster are, as its configuration says.
 
+use super::kubernetes::objects::KubernetesName;
 use super::zookeeper::names::NodeNames;
 use crate::advice::Advice;
 use crate::config::{Config, secrets};
@@ -30,6 +31,8 @@ pub struct ClusterLocation {
     pub session_timeout_ms: i64,
     /// Where the quorum is configured, for messages.
     pub quorum_from: String,
+    /// The URL of the API server, for a cluster on Kubernetes. Empty for the output of `kubectl`.
+    pub api_server: Option<String>,
 }
 
 impl ClusterLocation {
@@ -45,7 +48,11 @@ impl ClusterLocation {
     ) -> Result<Self, (String, Advice)> {
         let quorum_text = settings.ha.quorum.value.as_deref();
         let Some(quorum_text) = quorum_text.filter(|text| !text.trim().is_empty()) else {
-            let help = "name the ZooKeeper servers with --quorum host:port,host:port, or give another --conf";
+            let help = if settings.ha.is_by_kubernetes() {
+                "fctl found no kubeconfig: name one with --kubeconfig, or give fctl the output of kubectl get configmaps -o json with --from -"
+            } else {
+                "name the ZooKeeper servers with --quorum host:port,host:port, or give another --conf"
+            };
             return Err((no_quorum_text(settings, &from), help.into()));
         };
 
@@ -85,6 +92,21 @@ impl ClusterLocation {
             names: NodeNames::resolve(config),
             session_timeout_ms: ha.session_timeout_ms.value,
             quorum_from: from,
+            api_server: None,
+        }
+    }
+
+    /// The location of a cluster on Kubernetes. Its namespace takes the place of the root znode.
+    #[must_use]
+    pub fn on_kubernetes(self, api_server: &str, name: &KubernetesName) -> Self {
+        Self {
+            members: Vec::new(),
+            chroot: String::new(),
+            root: name.namespace.clone(),
+            cluster_id: name.cluster_id.clone(),
+            namespace: format!("{}/{}", name.namespace, name.cluster_id),
+            api_server: Some(api_server.to_owned()),
+            ..self
         }
     }
 
@@ -94,8 +116,13 @@ impl ClusterLocation {
         znode_path(&[&self.chroot, &self.root])
     }
 
-    /// The quorum string, for example `zk1:2181,zk2:2181/chroot`.
+    /// The quorum string, for example `zk1:2181,zk2:2181/chroot`. On Kubernetes, the API server.
     pub fn quorum_text(&self) -> String {
+        match self.api_server.as_deref() {
+            Some("") => return "Kubernetes".to_owned(),
+            Some(url) => return url.to_owned(),
+            None => {}
+        }
         let members = self.members.iter();
         let addresses: Vec<String> = members.map(|(host, port)| address(host, *port)).collect();
         format!("{}{}", addresses.join(","), self.chroot)

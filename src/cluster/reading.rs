@@ -1,6 +1,7 @@
 //! Everything that was read of a cluster at one moment.
 
 use super::Job;
+use super::kubernetes::reading::KubernetesReading;
 use super::place::ClusterLocation;
 use super::storage::StoreReading;
 use super::yarn::Yarn;
@@ -127,6 +128,9 @@ pub struct RestJob {
     /// The checkpoints that this JobManager has started and restored since it took over the job.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checkpoints: Option<CheckpointCounts>,
+    /// The id of the checkpoint or savepoint from which this JobManager last restored the job.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub restored_checkpoint: Option<i64>,
     /// Milliseconds since one of its tasks last changed its state, by the clock of the JobManager.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub steady_ms: Option<i64>,
@@ -294,6 +298,9 @@ pub struct Rest {
     /// What to change if `error` is about TLS or a login.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub login_help: Option<String>,
+    /// The command that belongs to `login_help`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub help_command: Option<String>,
     /// Every port that the leader publishes refuses connections: its process has ended.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub gone: bool,
@@ -333,8 +340,10 @@ pub struct Live {
     /// The session timeout that ZooKeeper granted when fctl asked for the configured one, in
     /// milliseconds.
     pub granted_ms: Option<i64>,
-    /// The znodes of the namespace.
+    /// The znodes of the namespace. On Kubernetes, the pointers of the ConfigMaps.
     pub tree: ZnodeTree,
+    /// `None` for a cluster in ZooKeeper.
+    pub kubernetes: Option<KubernetesReading>,
     /// The leader's REST API. `None` if it was not asked.
     pub rest: Option<Rest>,
     /// What YARN says, if the cluster runs there.
@@ -360,6 +369,39 @@ pub struct RemovedFile {
 }
 
 impl Live {
+    /// A reading in which nothing has been read yet.
+    pub fn empty(at_ms: i64, place: ClusterLocation, deployment: Deployment) -> Self {
+        Self {
+            at_ms,
+            place,
+            deployment,
+            masters: Vec::new(),
+            members: Vec::new(),
+            surroundings: Surroundings::default(),
+            connections: Vec::new(),
+            disconnected: Vec::new(),
+            granted_ms: None,
+            tree: ZnodeTree::default(),
+            kubernetes: None,
+            rest: None,
+            yarn: None,
+            store: None,
+            removed: Vec::new(),
+            removed_files: Vec::new(),
+        }
+    }
+
+    /// Adds what Kubernetes has of the cluster.
+    pub fn set_kubernetes(&mut self, reading: KubernetesReading) {
+        self.tree = reading.pointer_tree();
+        self.kubernetes = Some(reading);
+    }
+
+    /// True if neither ZooKeeper nor Kubernetes was asked, but only a REST API.
+    pub fn has_only_rest(&self) -> bool {
+        self.place.members.is_empty() && self.kubernetes.is_none()
+    }
+
     /// True if `members` has all ZooKeeper servers. Then a session without a connection to one of
     /// them has no connection at all.
     pub fn knows_every_server(&self) -> bool {

@@ -6,6 +6,9 @@
 //! REST API. Of the configuration, only the location of the cluster is recorded. Passwords in URIs
 //! are masked. `docs/snapshot.md` describes every line.
 
+use super::kubernetes::config_map::{ConfigMap, is_pointer_key};
+use super::kubernetes::pointer;
+use super::kubernetes::reading::KubernetesReading;
 use super::place::ClusterLocation;
 use super::reading::{Connection, Live, Member, Removed, RemovedFile, Rest};
 use super::storage::record;
@@ -13,7 +16,6 @@ use super::yarn::Yarn;
 use super::zookeeper::names::NodeNames;
 use super::zookeeper::packed::path::Texts;
 use super::zookeeper::servers::Surroundings;
-use super::zookeeper::tree::ZnodeTree;
 use super::zookeeper::znode::{Stat, Znode};
 use crate::config::{base64, secrets};
 use crate::flink::target::Deployment;
@@ -53,6 +55,8 @@ struct Header {
     surroundings: Surroundings,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     disconnected: Vec<i64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    api_server: Option<String>,
 }
 
 const fn default_session_timeout_ms() -> i64 {
@@ -70,12 +74,16 @@ struct ZnodeLine<'a> {
 
 /// Writes what was read of a cluster, line by line.
 pub fn lines(live: &Live) -> impl Iterator<Item = String> + '_ {
-    let znodes = live.tree.nodes.iter();
+    // On Kubernetes, the tree is made from the ConfigMaps.
+    let znodes = live.tree.nodes.iter().filter(|_| live.kubernetes.is_none());
+    let config_maps = live.kubernetes.iter().flat_map(|own| &own.config_maps);
 
     std::iter::once(to_json(&header(live)))
         .chain(live.members.iter().map(to_json))
         .chain(live.connections.iter().map(to_json))
         .chain(znodes.map(|(path, node)| znode_line(&path, &node)))
+        .chain(live.kubernetes.iter().map(|own| json!({"kubernetes": own})))
+        .chain(config_maps.map(config_map_line))
         .chain(live.store.iter().flat_map(record::lines))
         .chain(live.rest.iter().map(to_json))
         .chain(live.yarn.iter().map(|yarn| json!({"yarn": yarn})))
@@ -106,6 +114,7 @@ fn header(live: &Live) -> Header {
         masters: live.masters.clone(),
         surroundings: live.surroundings.clone(),
         disconnected: live.disconnected.clone(),
+        api_server: place.api_server.clone(),
     }
 }
 
@@ -118,6 +127,18 @@ fn znode_line(path: &str, node: &Znode) -> Value {
         }),
         None => json!({"znode": path, "denied": true}),
     }
+}
+
+fn config_map_line(map: &ConfigMap) -> Value {
+    let mut masked = map.clone();
+    for (key, value) in &mut masked.data {
+        let bytes = pointer::decode(value).filter(|_| is_pointer_key(key));
+        *value = match bytes {
+            Some(bytes) => base64::encode(&secrets::bytes(&bytes)),
+            None => secrets::recorded(value).into_owned(),
+        };
+    }
+    json!({"config_map": masked})
 }
 
 fn to_json(value: &impl Serialize) -> Value {
@@ -203,6 +224,9 @@ impl SnapshotReader {
         if let Some(store) = &mut live.store {
             store.files.sort_by(|a, b| a.path.cmp(&b.path));
         }
+        if let Some(reading) = live.kubernetes.take() {
+            live.set_kubernetes(reading);
+        }
         Ok(live)
     }
 }
@@ -266,31 +290,24 @@ fn read_header(line: &str, number: usize) -> Result<Live, String> {
     }
 
     let header = Header::deserialize(value).map_err(|error| format!("line {number}: {error}"))?;
+    let place = ClusterLocation {
+        members: header.members,
+        chroot: header.chroot,
+        root: header.root,
+        cluster_id: header.cluster_id,
+        namespace: header.namespace,
+        names: header.names,
+        session_timeout_ms: header.session_timeout_ms,
+        quorum_from: "the snapshot".to_owned(),
+        api_server: header.api_server,
+    };
+    let deployment = Deployment::from_str(&header.deployment, false).unwrap_or(Deployment::Unknown);
     Ok(Live {
-        at_ms: header.at_ms,
-        place: ClusterLocation {
-            members: header.members,
-            chroot: header.chroot,
-            root: header.root,
-            cluster_id: header.cluster_id,
-            namespace: header.namespace,
-            names: header.names,
-            session_timeout_ms: header.session_timeout_ms,
-            quorum_from: "the snapshot".to_owned(),
-        },
-        deployment: Deployment::from_str(&header.deployment, false).unwrap_or(Deployment::Unknown),
         masters: header.masters,
-        members: Vec::new(),
         surroundings: header.surroundings,
-        connections: Vec::new(),
         granted_ms: header.granted_ms,
-        tree: ZnodeTree::default(),
-        rest: None,
-        yarn: None,
-        store: None,
-        removed: Vec::new(),
         disconnected: header.disconnected,
-        removed_files: Vec::new(),
+        ..Live::empty(header.at_ms, place, deployment)
     })
 }
 
@@ -340,6 +357,11 @@ fn read_line(value: &Value, live: &mut Live, texts: &mut Texts) -> Option<()> {
     } else if value.get("removed_file").is_some() {
         live.removed_files
             .push(RemovedFile::deserialize(value).ok()?);
+    } else if let Some(reading) = value.get("kubernetes") {
+        live.kubernetes = Some(KubernetesReading::deserialize(reading).ok()?);
+    } else if let Some(map) = value.get("config_map") {
+        let config_maps = &mut live.kubernetes.as_mut()?.config_maps;
+        config_maps.push(ConfigMap::deserialize(map).ok()?);
     } else if value.get("rest").is_some() {
         live.rest = Some(Rest::deserialize(value).ok()?);
     } else if let Some(yarn) = value.get("yarn") {

@@ -15,21 +15,24 @@ pub fn mark_state_loss(forecasts: &mut [Forecast], cluster: &Cluster, rest: Opti
     for forecast in without_state {
         let stored = cluster.jobs.iter().find(|job| job.id == forecast.job);
         let rest_job = rest.and_then(|rest| rest.jobs.iter().find(|job| job.id == forecast.job));
-        forecast.state_loss = stored.and_then(|stored| state_loss(stored, rest_job));
+        forecast.state_loss = stored.and_then(|stored| state_loss(cluster, stored, rest_job));
         forecast.reason.clone_from(&forecast.state_loss);
     }
 }
 
 /// Why a job has state to which no readable pointer leads. `None` if the job has not completed a
 /// checkpoint yet, or has ended.
-fn state_loss(stored: &Job, rest_job: Option<&RestJob>) -> Option<String> {
+fn state_loss(cluster: &Cluster, stored: &Job, rest_job: Option<&RestJob>) -> Option<String> {
     if let Some(id) = stored.latest_checkpoint_id() {
         return Some(format!(
             "the pointer to its checkpoint {id} cannot be decoded, and there is no other one"
         ));
     }
 
-    let no_pointer = "ZooKeeper has no pointer to any checkpoint";
+    let no_pointer = format!(
+        "{} has no pointer to any checkpoint",
+        cluster.service_name()
+    );
     match rest_job {
         Some(job) if job.has_ended() => None,
         Some(job) => {

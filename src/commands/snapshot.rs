@@ -62,17 +62,23 @@ pub(crate) fn run(
     })?;
 
     let (namespace, output) = (&reading.live.place.namespace, &args.output);
+    let kubernetes = reading.live.kubernetes.as_ref();
     if count == 0 {
+        let object = kubernetes.map_or("znode", |_| "ConfigMap");
         let list = access.arguments.command("fctl cluster list");
         let text = format!(
-            "{output}: no znode was recorded, because {namespace} does not exist; to see the clusters: {list}"
+            "{output}: no {object} was recorded, because {namespace} does not exist; to see the clusters: {list}"
         );
         return Ok(done(mask_and_escape(&text) + "\n", errors));
     }
 
     let quorum = reading.live.place.quorum_text();
     let stored = stored_files_text(&reading.live);
-    let text = format!("{output}: recorded {count} znodes of {namespace} on {quorum}{stored}");
+    let objects = match kubernetes {
+        Some(own) => counted(own.config_maps.len(), "ConfigMap"),
+        None => format!("{count} znodes"),
+    };
+    let text = format!("{output}: recorded {objects} of {namespace} on {quorum}{stored}");
     Ok(done(mask_and_escape(&text) + "\n", errors))
 }
 

@@ -7,10 +7,11 @@ use super::gather::ClusterArguments;
 use super::gather::cluster::Reading;
 use crate::advice::Advice;
 use crate::cli::shared::FindingArgs;
-use crate::cluster::Job;
+use crate::cluster::kubernetes::reading::KubernetesReading;
 use crate::cluster::reading::Rest;
 use crate::cluster::storage::forecast::{Forecast, TakeoverOutcome};
 use crate::cluster::yarn::{AfterFailure, Application};
+use crate::cluster::{Cluster, Job};
 use crate::error::Exit;
 use crate::report::screen::{Paragraph, Screen};
 use crate::report::{Diagnostic, FindingLocation, Message, Severity};
@@ -202,6 +203,14 @@ pub(crate) fn well(reading: &Reading, takeover: Option<&[Forecast]>) -> String {
         return format!("{}, and it has left no job", ended.end_text());
     }
 
+    if let Some(kubernetes) = live
+        .kubernetes
+        .as_ref()
+        .filter(|own| own.is_suspended() && !cluster.has_leader())
+    {
+        return suspended_text(kubernetes, cluster);
+    }
+
     let owner = cluster.component("dispatcher").and_then(|c| c.owner);
     let leader_host = owner.and_then(|owner| reading.evidence().host(owner));
     let leader = leader_host.as_deref().unwrap_or("a JobManager");
@@ -213,6 +222,9 @@ pub(crate) fn well(reading: &Reading, takeover: Option<&[Forecast]>) -> String {
         standbys => parts.push(counted(standbys, "standby")),
     }
     parts.extend(live.rest.as_ref().map(running));
+    if live.kubernetes.is_some() && live.rest.is_none() {
+        parts.push(format!("{} stored", counted(cluster.jobs.len(), "job")));
+    }
     parts.extend(lost_work(reading, takeover));
 
     let application = live
@@ -225,6 +237,25 @@ pub(crate) fn well(reading: &Reading, takeover: Option<&[Forecast]>) -> String {
         parts.push(format!("attempt {next} is next"));
     }
     parts.join(", ")
+}
+
+/// For example `the operator has suspended flink/orders, and its HA data has checkpoint 12`.
+fn suspended_text(kubernetes: &KubernetesReading, cluster: &Cluster) -> String {
+    let latest = cluster
+        .jobs
+        .iter()
+        .filter_map(Job::latest_checkpoint_id)
+        .max();
+    let deployment = kubernetes.deployment.as_ref();
+    let state = match (latest, deployment.and_then(|own| own.savepoint.as_ref())) {
+        (Some(id), _) => format!("its HA data has checkpoint {id}"),
+        (None, Some(_)) => "its status names a savepoint".to_owned(),
+        (None, None) => "it has neither HA data nor a savepoint".to_owned(),
+    };
+    format!(
+        "the operator has suspended {}, and {state}",
+        cluster.namespace
+    )
 }
 
 /// For example `2 of 3 jobs run`. Jobs that have ended do not count.
@@ -241,13 +272,16 @@ pub(crate) fn running(rest: &Rest) -> String {
 /// `a failover would repeat 12 s of work`.
 fn lost_work(reading: &Reading, takeover: Option<&[Forecast]>) -> Option<String> {
     let (mut oldest_ms, mut without_state) = (None, Vec::new());
+    let mut is_age_known = true;
     let jobs = reading.cluster.jobs.iter();
-    for job in jobs.filter(|job| job.graph.is_some()) {
+    for job in jobs.filter(|job| job.graph.is_some() || reading.cluster.starts_job(job)) {
         let rest_job = reading.rest_job(&job.id);
         if rest_job.is_some_and(|job| job.has_ended()) {
             continue;
         }
         match latest_checkpoint_ms(reading, job, takeover) {
+            // A ConfigMap does not say how old a checkpoint is.
+            Some(0) => is_age_known = false,
             Some(at_ms) => {
                 let age_ms = reading.live.at_ms.saturating_sub(at_ms);
                 oldest_ms = oldest_ms.max(Some(age_ms));
@@ -256,7 +290,7 @@ fn lost_work(reading: &Reading, takeover: Option<&[Forecast]>) -> Option<String>
         }
     }
 
-    match (without_state.as_slice(), oldest_ms) {
+    match (without_state.as_slice(), oldest_ms.filter(|_| is_age_known)) {
         ([], None) => None,
         // Without the storage, it is not known whether the checkpoints can be restored.
         ([], Some(age_ms)) if takeover.is_none() => {
@@ -271,7 +305,8 @@ fn lost_work(reading: &Reading, takeover: Option<&[Forecast]>) -> Option<String>
     }
 }
 
-/// When the checkpoint was completed that a failover would restore. `None` if there is none.
+/// When the checkpoint was completed that a failover would restore; 0 if that is not known. `None`
+/// if there is none.
 fn latest_checkpoint_ms(
     reading: &Reading,
     job: &Job,

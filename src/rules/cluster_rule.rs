@@ -14,11 +14,14 @@ pub struct ClusterRule {
     /// True if the findings are shown before others of the same severity, because the advice of the
     /// others, to start a JobManager, would do harm.
     pub is_first: bool,
+    /// True if the rule says nothing about a cluster whose leader Kubernetes elects.
+    pub is_only_for_zookeeper: bool,
 }
 
 /// A check of `fctl status`. It shows the worst finding of its rules.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Topic {
+    /// The service that keeps the HA data. On Kubernetes, the check is called `kubernetes`.
     ZooKeeper,
     Leader,
     Yarn,
@@ -88,6 +91,7 @@ impl ClusterRule {
             evidence: Evidence::Znodes,
             relevance: Relevance::Now,
             is_first: false,
+            is_only_for_zookeeper: false,
         }
     }
 
@@ -122,6 +126,13 @@ impl ClusterRule {
     pub const fn about_two_leaders(self) -> Self {
         Self {
             relevance: Relevance::TwoLeaders,
+            ..self
+        }
+    }
+
+    pub const fn only_for_zookeeper(self) -> Self {
+        Self {
+            is_only_for_zookeeper: true,
             ..self
         }
     }

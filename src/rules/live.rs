@@ -1,14 +1,16 @@
 //! What rules about clusters check, and where they put their findings.
 
-use super::cluster_rule::Evidence;
+use super::cluster_rule::{ClusterRule, Evidence};
 use crate::advice::Advice;
 use crate::cluster::hosts::HostEvidence;
 use crate::cluster::jobs::{self, JobProblem, JobProblemKind};
+use crate::cluster::kubernetes::lease::Lease;
 use crate::cluster::namespaces::yarn_application;
 use crate::cluster::past::RecentHistory;
 use crate::cluster::reading::{Live, Member, Rest};
 use crate::cluster::yarn::Application;
 use crate::cluster::{Cluster, Component, Job};
+use crate::flink::Version;
 use crate::flink::scenarios::OutageExits;
 use crate::flink::target::{Deployment, Masters};
 use crate::report::{Diagnostic, FindingLocation, Label, Message, Severity};
@@ -18,6 +20,8 @@ use crate::report::{Diagnostic, FindingLocation, Label, Message, Severity};
 pub struct LiveSubject<'a> {
     pub live: &'a Live,
     pub cluster: &'a Cluster,
+    /// The Flink version, if the user, the leader or a FlinkDeployment says it.
+    pub version: Option<Version>,
     /// Where Flink runs.
     pub deployment: Deployment,
     /// `conf/masters`, if it is known.
@@ -41,9 +45,13 @@ impl LiveSubject<'_> {
 
     /// True if the evidence for a rule is there. Without ZooKeeper, there are only the answers of
     /// the leader's REST API.
-    pub(super) fn can_judge(&self, rule_id: &str, evidence: Evidence) -> bool {
-        if self.live.place.members.is_empty() {
+    pub(super) fn can_judge(&self, rule_id: &str, rule: ClusterRule) -> bool {
+        let evidence = rule.evidence;
+        if self.live.has_only_rest() {
             return evidence == Evidence::Rest;
+        }
+        if self.live.kubernetes.is_some() && rule.is_only_for_zookeeper {
+            return false;
         }
         if self.cluster.has_two_elections() && evidence != Evidence::Znodes {
             return false;
@@ -51,6 +59,11 @@ impl LiveSubject<'_> {
         // While no ZooKeeper server responds, only the rule that reports this makes sense.
         let members = &self.live.members;
         members.is_empty() || rule_id == "ZK001" || members.iter().any(Member::is_up)
+    }
+
+    /// The lease of the leader on Kubernetes. `None` without its ConfigMap.
+    pub(super) fn lease(&self) -> Option<&Lease> {
+        self.cluster.kubernetes.as_ref()?.lease.as_ref()
     }
 
     /// True if YARN starts the next JobManager. Usually, the cluster-id is the application id then.
@@ -131,7 +144,7 @@ impl LiveSubject<'_> {
     pub(super) fn settled_rest(&self) -> Option<&Rest> {
         let dispatcher = self.cluster.component("dispatcher");
         let elected_at_ms = dispatcher.and_then(|component| component.since);
-        let is_settled = self.live.place.members.is_empty()
+        let is_settled = self.live.has_only_rest()
             || elected_at_ms
                 .is_some_and(|at_ms| self.live.at_ms.saturating_sub(at_ms) >= YOUNG_LEADER_MS);
 

@@ -67,6 +67,16 @@ mod ha027_stateless_upgrade;
 mod ha029_lost_with_the_pod;
 mod host_lines;
 mod joined_options;
+mod kb001_late_lease;
+mod kb002_lost_lease;
+mod kb003_operator_error;
+mod kb004_shared_cluster_id;
+mod kb005_job_runs_twice;
+mod kb006_missing_checkpoint_map;
+mod kb007_leader_behind_service;
+mod kb008_old_application_result;
+mod kb009_unlabelled_config_map;
+mod kb010_older_checkpoint_restored;
 mod keys;
 mod ky001_similar_keys;
 mod ky001_unknown_key;
@@ -125,6 +135,7 @@ mod merged_findings;
 mod misread;
 mod nearest;
 mod old_files;
+mod on_kubernetes;
 mod rs001_disabled_restart;
 mod rs002_implicit_strategy;
 mod rs003_no_default_restart;
@@ -298,6 +309,16 @@ pub static RULES: &[&Rule] = &[
     &ha026_counted_restarts::RULE,
     &ha027_stateless_upgrade::RULE,
     &ha029_lost_with_the_pod::RULE,
+    &kb001_late_lease::RULE,
+    &kb002_lost_lease::RULE,
+    &kb003_operator_error::RULE,
+    &kb004_shared_cluster_id::RULE,
+    &kb005_job_runs_twice::RULE,
+    &kb006_missing_checkpoint_map::RULE,
+    &kb007_leader_behind_service::RULE,
+    &kb008_old_application_result::RULE,
+    &kb009_unlabelled_config_map::RULE,
+    &kb010_older_checkpoint_restored::RULE,
     &ky001_unknown_key::RULE,
     &ky002_deprecated_key::RULE,
     &ky003_absent_key::RULE,
@@ -470,7 +491,7 @@ pub fn run_live(subject: &LiveSubject<'_>) -> Vec<Diagnostic> {
     let mut diagnostics = Vec::new();
     for rule in RULES {
         if let Check::Live(check, cluster_rule) = rule.check
-            && subject.can_judge(rule.id, cluster_rule.evidence)
+            && subject.can_judge(rule.id, cluster_rule)
         {
             check(
                 subject,

@@ -49,7 +49,7 @@ fn check(subject: &StoreSubject<'_>, findings: &mut LiveFindings<'_>) {
     if let Some(first) = outside.first() {
         let pointers = counted(outside.len(), "pointer");
         let message = Message::new(
-            format!("ZooKeeper has {pointers} to files outside of the cluster's directory"),
+            format!("the cluster has {pointers} to files outside of the cluster's directory"),
             format!(
                 "a failover needs these files, which are not in {}",
                 store.place.cluster

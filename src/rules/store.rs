@@ -33,6 +33,8 @@ pub struct StoreSubject<'a> {
     pub namespace: String,
     /// True if a JobManager leads.
     pub has_leader: bool,
+    /// True for an application cluster on Kubernetes whose leader lists no job.
+    pub is_idle_application: bool,
     /// The upgrade that somebody plans, or has begun.
     pub upgrade: Option<Upgrade>,
 }

@@ -29,7 +29,7 @@ Start the server, or remove it from `high-availability.zookeeper.quorum`.
 
 ## Flink versions
 All.",
-    check: Check::Live(check, ClusterRule::new(Topic::ZooKeeper).headline("ZOOKEEPER IN TROUBLE")),
+    check: Check::Live(check, ClusterRule::new(Topic::ZooKeeper).only_for_zookeeper().headline("ZOOKEEPER IN TROUBLE")),
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {

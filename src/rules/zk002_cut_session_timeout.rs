@@ -27,7 +27,7 @@ Set the option to what ZooKeeper grants, or raise `maxSessionTimeout` on the Zoo
 
 ## Flink versions
 All.",
-    check: Check::Live(check, ClusterRule::new(Topic::ZooKeeper)),
+    check: Check::Live(check, ClusterRule::new(Topic::ZooKeeper).only_for_zookeeper()),
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {

@@ -1,5 +1,6 @@
 //! ZK003: the cluster's znode does not exist, or fctl is not allowed to read it.
 
+use super::on_kubernetes;
 use super::{Check, ClusterRule, LiveFindings, LiveSubject, Rule, Topic, nearest};
 use crate::advice::Advice;
 use crate::cluster::zookeeper::servers::ZooKeeperUser;
@@ -32,6 +33,10 @@ All.",
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
+    if let Some(reading) = &subject.live.kubernetes {
+        return on_kubernetes::report_absent(subject, reading, findings);
+    }
+
     let namespace = &subject.live.place.namespace;
     if subject.is_absent() {
         let fact = format!("ZooKeeper has no cluster at {namespace}");

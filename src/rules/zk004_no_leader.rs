@@ -1,6 +1,7 @@
 //! ZK004: no JobManager is the leader.
 
 use super::live::{NAMED, names_text};
+use super::on_kubernetes;
 use super::{Check, ClusterRule, LiveFindings, LiveSubject, Rule, Topic};
 use crate::cluster::jobs::has_no_address;
 use crate::cluster::{Component, PublishState};
@@ -33,6 +34,11 @@ All.",
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
+    if let Some(reading) = &subject.live.kubernetes {
+        on_kubernetes::report_no_leader(subject, reading, findings);
+        return report_unpublished_jobs(subject, findings);
+    }
+
     let cluster = subject.cluster;
     if subject.is_absent()
         || cluster.unreadable_election_node().is_some()
@@ -58,20 +64,16 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
     }
 
     report_unpublished(subject, findings);
+    report_unpublished_jobs(subject, findings);
     report_left_queue(subject, findings);
 }
 
-/// Reports components and jobs without a published leader.
+/// Reports components without a published leader.
 fn report_unpublished(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
     let cluster = subject.cluster;
-    let unpublished = |is_job: bool| {
-        let components = cluster.components.iter();
-        components.filter(move |component| {
-            component.job.is_some() == is_job && component.state == PublishState::Missing
-        })
-    };
-
-    let components: Vec<&Component> = unpublished(false).collect();
+    let components: Vec<&Component> = unpublished(subject)
+        .filter(|component| component.job.is_none())
+        .collect();
     let queue = cluster.main_queue();
     let effect = queue.first().map_or_else(
         || "the queue of JobManagers is empty".to_owned(),
@@ -84,7 +86,16 @@ fn report_unpublished(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>
     let message = Message::new(fact, effect);
     let help = "read the JobManager's log; the process may still be starting, or hang";
     report(findings, Severity::Error, &components, message, help);
+}
 
+fn unpublished<'a>(subject: &LiveSubject<'a>) -> impl Iterator<Item = &'a Component> {
+    let components = subject.cluster.components.iter();
+    components.filter(|component| component.state == PublishState::Missing)
+}
+
+/// Reports jobs without a published JobMaster.
+fn report_unpublished_jobs(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
+    let cluster = subject.cluster;
     // Without a dispatcher, no job has a leader. That is reported once. A new leader needs time to
     // restore its jobs.
     let dispatcher = cluster.component("dispatcher");
@@ -92,8 +103,8 @@ fn report_unpublished(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>
     let is_settled =
         elected_at_ms.is_some_and(|at_ms| subject.live.at_ms.saturating_sub(at_ms) >= RECOVERY_MS);
     if cluster.has_leader() && is_settled {
-        let jobs: Vec<&Component> = unpublished(true)
-            .filter(|component| !is_worked_on(subject, component))
+        let jobs: Vec<&Component> = unpublished(subject)
+            .filter(|component| component.job.is_some() && !is_worked_on(subject, component))
             .collect();
         let message = Message::new(
             format!("no JobMaster is published for {}", names_text(&jobs)),

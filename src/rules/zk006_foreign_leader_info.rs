@@ -31,7 +31,7 @@ Never delete latch nodes.
 
 ## Flink versions
 All.",
-    check: Check::Live(check, ClusterRule::new(Topic::Leader).headline("LEADER CONTESTED").from_addresses().about_two_leaders()),
+    check: Check::Live(check, ClusterRule::new(Topic::Leader).only_for_zookeeper().headline("LEADER CONTESTED").from_addresses().about_two_leaders()),
 };
 
 const HELP: &str = "stop every JobManager and TaskManager of the cluster, wait until their ZooKeeper sessions have \

@@ -25,7 +25,7 @@ the JobManagers in `conf/masters` only if the HA mode is the word `zookeeper`.
 
 ## Flink versions
 All.",
-    check: Check::Live(check, ClusterRule::new(Topic::Standby).from_addresses()),
+    check: Check::Live(check, ClusterRule::new(Topic::Standby).only_for_zookeeper().from_addresses()),
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {

@@ -1,5 +1,6 @@
 //! ZK009: znodes of another Flink version, or none that Flink creates.
 
+use super::on_kubernetes;
 use super::{Check, ClusterRule, LiveFindings, LiveSubject, Rule, Topic};
 use crate::cluster::zookeeper::znode::session_text;
 use crate::report::{Message, Severity};
@@ -29,6 +30,9 @@ All.",
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
+    if subject.live.kubernetes.is_some() {
+        return on_kubernetes::report_other_layout(subject, findings);
+    }
     if subject.is_absent() || subject.cluster.unreadable_election_node().is_some() {
         return;
     }

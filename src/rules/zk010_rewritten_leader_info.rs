@@ -30,7 +30,7 @@ the logs of both JobManagers.
 
 ## Flink versions
 All.",
-    check: Check::Live(check, ClusterRule::new(Topic::Leader).from_addresses()),
+    check: Check::Live(check, ClusterRule::new(Topic::Leader).only_for_zookeeper().from_addresses()),
 };
 
 /// Older writes and elections are ignored.

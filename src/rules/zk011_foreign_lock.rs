@@ -26,7 +26,7 @@ Wait until the old session has ended. If the lock stays, find the process that t
 
 ## Flink versions
 All.",
-    check: Check::Live(check, ClusterRule::new(Topic::Checkpoints)),
+    check: Check::Live(check, ClusterRule::new(Topic::Checkpoints).only_for_zookeeper()),
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {

@@ -26,7 +26,7 @@ Remove what finished jobs have left behind, or raise `jute.maxbuffer` on the Zoo
 
 ## Flink versions
 All.",
-    check: Check::Live(check, ClusterRule::new(Topic::ZooKeeper)),
+    check: Check::Live(check, ClusterRule::new(Topic::ZooKeeper).only_for_zookeeper()),
 };
 
 const MIB: usize = 1024 * 1024;

@@ -1,7 +1,8 @@
 //! ZK013: the next checkpoint id is not above the latest checkpoint.
 
 use super::{Check, ClusterRule, LiveFindings, LiveSubject, Rule, Topic};
-use crate::report::Severity;
+use crate::advice::Advice;
+use crate::report::{Message, Severity};
 
 pub(super) static RULE: Rule = Rule {
     id: "ZK013",
@@ -10,7 +11,8 @@ pub(super) static RULE: Rule = Rule {
     summary: "The next checkpoint id is not above the latest checkpoint",
     explain: "\
 ## What it checks
-Whether the next checkpoint id of each job is higher than the id of its latest checkpoint.
+Whether the next checkpoint id of each job is higher than the id of its latest checkpoint. In a ConfigMap, it must
+also be a number: otherwise Flink starts no checkpoint.
 
 ## Why it matters
 If it is not higher, the next checkpoint gets an id that is in use. A gap between the two is normal, because aborted
@@ -28,6 +30,19 @@ All.",
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
+    let kubernetes = subject.cluster.kubernetes.iter();
+    for (job_id, path) in kubernetes.flat_map(|own| &own.broken_counters) {
+        let message = Message::new(
+            format!("the next checkpoint id of job {job_id} is not a number"),
+            "the job runs, but Flink starts no checkpoint of it",
+        );
+        let help = Advice::run(
+            "to see the plan that writes a number",
+            "fctl recovery repair",
+        );
+        findings.at(Severity::Warning, path, message, help);
+    }
+
     for job in &subject.cluster.jobs {
         let Some(pointer) = job.latest_checkpoint() else {
             continue;

@@ -68,22 +68,33 @@ fn check_pointer(
         Err(reason) => reason,
     };
 
-    let (severity, effect) = if pointer.kind == FileKind::Checkpoint {
+    let cluster = subject.cluster;
+    let (severity, effect) = if !cluster.skips_undecodable(pointer.kind, &znode) {
+        (
+            Severity::Error,
+            "every JobManager that becomes the leader will crash",
+        )
+    } else if pointer.kind == FileKind::Checkpoint {
         (
             Severity::Warning,
             "a failover skips this checkpoint and restores an older one, if there is one",
         )
+    } else if cluster.is_application() {
+        (
+            Severity::Warning,
+            "the next leader skips it, and the application submits the job again",
+        )
     } else {
         (
             Severity::Error,
-            "every JobManager that becomes the leader will crash",
+            "the next leader does not start the job, and reports no error",
         )
     };
     let message = Message::new(
         format!("{} cannot be decoded", pointer_text(job, pointer)),
         format!("{effect} ({reason})"),
     );
-    findings.at(severity, &znode, message, help(subject, job, pointer.kind));
+    findings.at(severity, &znode, message, help(subject, job, pointer));
 }
 
 /// `the pointer to checkpoint 12 of job 5e2f...`, or `the pointer to the job graph of job 5e2f...`.
@@ -96,9 +107,18 @@ fn pointer_text(job: &Job, pointer: &Pointer) -> String {
 }
 
 /// What to do. Only a JobManager that leads can take a savepoint.
-fn help(subject: &LiveSubject<'_>, job: &Job, kind: FileKind) -> Advice {
+fn help(subject: &LiveSubject<'_>, job: &Job, pointer: &Pointer) -> Advice {
+    let kind = pointer.kind;
+    let is_skipped = subject
+        .cluster
+        .skips_undecodable(kind, &pointer.znode.text());
     if subject.cluster.has_leader() {
         "take a savepoint while the leader still runs, cancel the job and start it from the savepoint".into()
+    } else if kind == FileKind::Checkpoint && !is_skipped {
+        Advice::run(
+            "remove the pointer, which can lose the state of the job; to see the plan",
+            "fctl recovery repair",
+        )
     } else if kind == FileKind::Checkpoint {
         "to keep the work of this checkpoint, start the job from it with flink run -s".into()
     } else {

@@ -43,30 +43,35 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
         return;
     };
     let (cluster, now_ms) = (subject.cluster, subject.live.at_ms);
-    check_version(cluster, rest, findings);
+    if cluster.kubernetes.is_none() {
+        check_version(cluster, rest, findings);
+    }
 
     for rest_job in rest.jobs.iter().filter(|job| !job.has_ended()) {
         let stored_job = cluster.jobs.iter().find(|job| job.id == rest_job.id);
         if let Some(job) = stored_job
             && let Some(graph) = &job.graph
         {
-            check_checkpoint(rest_job, job, graph, now_ms, findings);
+            check_checkpoint(subject, rest_job, job, graph, findings);
             continue;
         }
 
         let started_ms = rest_job.started_at;
-        if started_ms.is_some_and(|at_ms| now_ms.saturating_sub(at_ms) >= YOUNG_MS) {
-            report_missing_graph(rest_job, &cluster.namespace, findings);
+        let is_settled = started_ms.is_some_and(|at_ms| now_ms.saturating_sub(at_ms) >= YOUNG_MS);
+        if is_settled && !cluster.is_application() {
+            report_missing_graph(rest_job, cluster, findings);
         }
     }
 }
 
 /// Reports a job that runs, but that the next leader would not find.
-fn report_missing_graph(job: &RestJob, namespace: &str, findings: &mut LiveFindings<'_>) {
+fn report_missing_graph(job: &RestJob, cluster: &Cluster, findings: &mut LiveFindings<'_>) {
     let message = Message::new(
         format!(
-            "job {} is {}, but ZooKeeper has no pointer to its job graph",
-            job.id, job.state
+            "job {} is {}, but {} has no pointer to its job graph",
+            job.id,
+            job.state,
+            cluster.service_name()
         ),
         format!("the next leader will not start {}", job.words()),
     );
@@ -76,7 +81,7 @@ fn report_missing_graph(job: &RestJob, namespace: &str, findings: &mut LiveFindi
     } else {
         "take a savepoint, cancel the job and start it from the savepoint"
     };
-    findings.at(Severity::Warning, namespace, message, help);
+    findings.at(Severity::Warning, &cluster.namespace, message, help);
 }
 
 /// The Flink version of the leader against the versions that create such znodes.
@@ -104,17 +109,17 @@ fn check_version(cluster: &Cluster, rest: &Rest, findings: &mut LiveFindings<'_>
 
 /// The latest checkpoint that the leader has completed against the latest pointer.
 fn check_checkpoint(
+    subject: &LiveSubject<'_>,
     job: &RestJob,
     stored: &Job,
     graph: &Pointer,
-    now_ms: i64,
     findings: &mut LiveFindings<'_>,
 ) {
     let (Some(latest), Some(completed_ms)) = (job.checkpoint, job.checkpoint_at) else {
         return;
     };
     let kept = stored.latest_checkpoint_id().unwrap_or(0);
-    let age_ms = now_ms.saturating_sub(completed_ms);
+    let age_ms = subject.live.at_ms.saturating_sub(completed_ms);
     if latest <= kept || age_ms <= YOUNG_MS {
         return;
     }
@@ -129,7 +134,8 @@ fn check_checkpoint(
 
     let message = Message::new(
         format!(
-            "ZooKeeper has no pointer to checkpoint {latest} of job {}",
+            "{} has no pointer to checkpoint {latest} of job {}",
+            subject.cluster.service_name(),
             job.id
         ),
         format!(

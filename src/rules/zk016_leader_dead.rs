@@ -30,7 +30,7 @@ at once. Otherwise, start a JobManager.
 
 ## Flink versions
 All.",
-    check: Check::Live(check, ClusterRule::new(Topic::Leader).from_addresses()),
+    check: Check::Live(check, ClusterRule::new(Topic::Leader).only_for_zookeeper().from_addresses()),
 };
 
 /// Before the command that ends the session of the leader.

@@ -29,7 +29,7 @@ of the hosts.
 
 ## Flink versions
 All.",
-    check: Check::Live(check, ClusterRule::new(Topic::Leader).from_addresses()),
+    check: Check::Live(check, ClusterRule::new(Topic::Leader).only_for_zookeeper().from_addresses()),
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {

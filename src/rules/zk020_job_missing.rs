@@ -46,9 +46,16 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
         let Some(graph) = job.graph.as_ref().filter(is_settled) else {
             continue;
         };
+        // ZK014 reports a pointer that the leader could not decode.
+        if subject.cluster.kubernetes.is_some() && graph.handle(&subject.live.tree).is_err() {
+            continue;
+        }
         let message = Message::new(
             format!("the leader does not know job {}", job.id),
-            "the job does not run, but ZooKeeper has its job graph, so the next leader will start it",
+            format!(
+                "the job does not run, but {} has its job graph, so the next leader will start it",
+                subject.cluster.service_name()
+            ),
         );
         let help = "if the job should run, restart the leader, which restarts all jobs; if not, cancel the job \
                     after the next failover";

@@ -34,7 +34,7 @@ If that JobManager belongs to another cluster, which has no chroot, give one of 
 
 ## Flink versions
 1.15 to 2.2.",
-    check: Check::Live(check, ClusterRule::new(Topic::Leader)),
+    check: Check::Live(check, ClusterRule::new(Topic::Leader).only_for_zookeeper()),
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {

@@ -25,7 +25,7 @@ Restart that JobManager.
 
 ## Flink versions
 All.",
-    check: Check::Live(check, ClusterRule::new(Topic::Standby)),
+    check: Check::Live(check, ClusterRule::new(Topic::Standby).only_for_zookeeper()),
 };
 
 fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {

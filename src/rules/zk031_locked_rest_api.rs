@@ -1,6 +1,7 @@
 //! ZK031: TLS or a login keeps fctl from the leader's REST API.
 
 use super::{Check, ClusterRule, LiveFindings, LiveSubject, Rule, Topic};
+use crate::advice::Advice;
 use crate::cluster::address::authority;
 use crate::report::{Message, Severity};
 
@@ -42,5 +43,9 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
         format!("fctl cannot use the REST API of {}", authority(&rest.url)),
         format!("the state of the jobs is not known ({cause})"),
     );
-    findings.at(Severity::Warning, znode, message, help.as_str());
+    let advice = Advice {
+        command: rest.help_command.clone(),
+        ..help.as_str().into()
+    };
+    findings.at(Severity::Warning, znode, message, advice);
 }

@@ -55,7 +55,9 @@ fn check(rule: &str, dir: &Path, case: &Case) {
         .to_str()
         .expect("UTF-8");
     let live = relative.ends_with(".snapshot");
-    let words: &[&str] = if live && rule.starts_with("ST") {
+    let words: &[&str] = if live && rule == "KB008" {
+        &["status", "--from", relative]
+    } else if live && rule.starts_with("ST") {
         &["recovery", "check", "--from", relative]
     } else if live {
         &["leader", "status", "--from", relative]

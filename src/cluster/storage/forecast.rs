@@ -12,6 +12,8 @@ pub enum TakeoverOutcome {
     RestartLoop,
     /// The job has no checkpoint, and starts without its state.
     StartsFresh,
+    /// The next leader skips the pointer to the job, so the job is gone without an error.
+    Forgotten,
     /// The job has ended, and the next leader only cleans up; or fctl cannot tell.
     Unknown,
 }
@@ -24,6 +26,7 @@ impl TakeoverOutcome {
             Self::Fatal => "fatal",
             Self::RestartLoop => "restart-loop",
             Self::StartsFresh => "starts-fresh",
+            Self::Forgotten => "forgotten",
             Self::Unknown => "unknown",
         }
     }

@@ -5,14 +5,16 @@
 //! before it restores anything. If one of these files is missing or broken, its process exits, and
 //! so does that of each standby JobManager after it. A checkpoint pointer whose bytes are garbled
 //! is ignored; a job graph's is fatal. If a state file is missing, the job fails again and again.
+//! In ConfigMaps, garbled pointers are treated differently: see [`Cluster::skips_undecodable`].
 
 use super::check::StorageCheck;
 use super::forecast::{Forecast, TakeoverOutcome};
 use super::kind::FileKind;
 use super::needs::DirtyResult;
 use super::pointer_state::{CheckedPointer, PointerState};
+use super::pointers::PointerRef;
 use super::reading::StoreReading;
-use crate::cluster::{Cluster, Job};
+use crate::cluster::Cluster;
 
 /// The forecast for every job that the next leader would find: those with a job graph or an
 /// execution plan.
@@ -21,8 +23,8 @@ pub(super) fn forecast_takeover(
     check: &StorageCheck,
     store: Option<&StoreReading>,
 ) -> Vec<Forecast> {
-    let has_graph = |job: &&Job| job.graph.as_ref().is_some_and(|graph| !graph.deleted);
-    let job_ids = cluster.jobs.iter().filter(has_graph).map(|job| &job.id);
+    let jobs = cluster.jobs.iter().filter(|job| cluster.starts_job(job));
+    let job_ids = jobs.map(|job| &job.id);
 
     // A JobManager reads the result files before it looks at any job.
     if let Some(broken) = check.broken_results().next() {
@@ -39,7 +41,9 @@ pub(super) fn forecast_takeover(
         let unknown = |id: &String| with_reason(id, TakeoverOutcome::Unknown, reason.clone(), None);
         return job_ids.map(unknown).collect();
     }
-    job_ids.map(|id| forecast_job(id, check, store)).collect()
+    job_ids
+        .map(|id| forecast_job(id, cluster, check, store))
+        .collect()
 }
 
 /// Why nothing can be said about any job, if that is so.
@@ -65,7 +69,12 @@ fn broken_result_forecast(job_id: &str, result: &DirtyResult) -> Forecast {
     }
 }
 
-fn forecast_job(job_id: &str, check: &StorageCheck, store: Option<&StoreReading>) -> Forecast {
+fn forecast_job(
+    job_id: &str,
+    cluster: &Cluster,
+    check: &StorageCheck,
+    store: Option<&StoreReading>,
+) -> Forecast {
     if let Some(result) = check.dirty.iter().find(|result| result.id == job_id) {
         let reason = format!(
             "the job has ended, but its clean-up has not finished ({})",
@@ -78,8 +87,14 @@ fn forecast_job(job_id: &str, check: &StorageCheck, store: Option<&StoreReading>
         .pointers_of_job(job_id)
         .filter(|checked| !checked.pointer.deleted)
         .collect();
-    if let Some(forecast) = find_fatal(job_id, &pointers, check) {
+    if let Some(forecast) = find_fatal(job_id, &pointers, cluster, check) {
         return forecast;
+    }
+    // An application submits its job again.
+    let skipped_graph = find_graph(&pointers).filter(|graph| graph.is_garbled());
+    if let Some(graph) = skipped_graph.filter(|_| !cluster.is_application()) {
+        let reason = format!("{}: {}", graph.pointer.text(), graph.reason);
+        return with_reason(job_id, TakeoverOutcome::Forgotten, reason, Some(graph));
     }
     if let Some(forecast) = find_unreadable(job_id, &pointers, check) {
         return forecast;
@@ -99,15 +114,18 @@ fn forecast_job(job_id: &str, check: &StorageCheck, store: Option<&StoreReading>
     }
 }
 
-/// What crashes the next leader before it restores this job: a broken file, a garbled job graph
-/// pointer, or a missing blob.
+/// What crashes the next leader before it restores this job: a broken file, a garbled pointer that
+/// it does not skip, or a missing blob.
 fn find_fatal(
     job_id: &str,
     pointers: &[&CheckedPointer],
+    cluster: &Cluster,
     check: &StorageCheck,
 ) -> Option<Forecast> {
     let is_fatal = |checked: &CheckedPointer| {
-        checked.is_broken_file() || (is_graph(checked) && checked.is_garbled())
+        let PointerRef { kind, znode, .. } = &checked.pointer;
+        checked.is_broken_file()
+            || (checked.is_garbled() && !cluster.skips_undecodable(*kind, &znode.text()))
     };
     let broken = pointers.iter().copied().find(|checked| is_fatal(checked));
 

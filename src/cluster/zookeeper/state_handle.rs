@@ -5,6 +5,9 @@ use super::packed::data::Data;
 use crate::cluster::java::graph::{DecodeFailure, Graph, ItemId};
 use crate::cluster::java::utf8::modified_utf8;
 
+/// The class around a pointer in a ConfigMap.
+pub const WRAPPER_CLASS: &[u8] = b"org.apache.flink.kubernetes.highavailability.KubernetesStateHandleStore$StateHandleWithDeleteMarker";
+
 /// Where the state is to which a pointer leads (the handle inside of a
 /// `RetrievableStreamStateHandle`).
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,9 +63,13 @@ impl StateHandle {
         };
 
         let graph = Graph::read(bytes)?;
-        let top = graph
+        let outermost = graph
             .top()
             .ok_or_else(|| unexpected("expected an object"))?;
+        // From Flink 1.15 on, a pointer in a ConfigMap has a wrapper.
+        let is_wrapped = graph.class_name(outermost) == Some(WRAPPER_CLASS);
+        let inner = graph.reference(outermost, "inner").filter(|_| is_wrapped);
+        let top = inner.unwrap_or(outermost);
         let outer_class = b"org.apache.flink.runtime.state.RetrievableStreamStateHandle";
         if graph.class_name(top) != Some(outer_class) {
             return Err(unexpected("expected a RetrievableStreamStateHandle"));

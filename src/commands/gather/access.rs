@@ -2,21 +2,28 @@
 
 use super::arguments::ClusterArguments;
 use super::context::Context;
+use super::kubernetes::source::KubernetesAccess;
+use crate::cluster::kubernetes::objects::{KubernetesName, KubernetesObjects};
 use crate::cluster::reading::Live;
 use crate::error::Error;
 use crate::flink::Version;
 use crate::flink::ha::HaMode;
 use crate::flink::target::Deployment;
+use crate::io::kubernetes::ApiServer;
 use crate::io::zookeeper::connect::Purpose;
 use crate::io::zookeeper::ensemble::SessionOptions;
+use std::sync::Arc;
 use std::time::Duration;
 
 /// The cluster that a command is about: what its configuration says, and how fctl reaches it.
 #[derive(Debug, Clone)]
 pub(crate) struct ClusterAccess {
     pub(super) context: Context,
-    /// The file of the recorded cluster that is replayed instead (`--from`).
+    /// The file that is read instead of the cluster (`--from`): a recorded cluster, or the output of
+    /// `kubectl`.
     pub(crate) recording: Option<String>,
+    /// `None` for a cluster in ZooKeeper, and for a recorded cluster.
+    pub(crate) kubernetes: Option<KubernetesAccess>,
     /// How long each step may take.
     pub(crate) timeout: Duration,
     /// Whether the command changes the cluster.
@@ -90,12 +97,32 @@ impl ClusterAccess {
         }
     }
 
-    /// The kind of high availability, if it does not use ZooKeeper.
+    /// How one of the clusters among `objects` is reached. Its options come from Kubernetes.
+    pub(crate) fn of_kubernetes_cluster(
+        &self,
+        name: &KubernetesName,
+        objects: &Arc<KubernetesObjects>,
+    ) -> Self {
+        let api = self.kubernetes.as_ref().and_then(|own| own.api.clone());
+        let mut context = self.context.without_cluster_options();
+        context.move_to_kubernetes(api.as_ref().map(ApiServer::address), name, objects);
+        Self {
+            context,
+            kubernetes: Some(KubernetesAccess::new(
+                api,
+                name.clone(),
+                Some(Arc::clone(objects)),
+            )),
+            ..self.clone()
+        }
+    }
+
+    /// The kind of high availability, if fctl can read neither ZooKeeper nor Kubernetes for it.
     ///
     /// # Errors
     /// If no application is known, on YARN.
     pub(crate) fn mode_without_zookeeper(&self) -> Result<Option<HaMode>, Error> {
-        if self.recording.is_some() || self.has_quorum_argument {
+        if self.recording.is_some() || self.has_quorum_argument || self.kubernetes.is_some() {
             return Ok(None);
         }
         let mode = self.storage()?.settings.ha.mode.value;

@@ -1,6 +1,7 @@
 //! The arguments that name the cluster of this run. fctl adds them to the commands that it
 //! proposes, so that these can be copied.
 
+use super::kubernetes::printed::KUBECTL_COMMAND;
 use crate::advice::Advice;
 use crate::cli::ClusterRequest;
 use crate::config::secrets;
@@ -13,6 +14,8 @@ pub(crate) struct ClusterArguments {
     /// The arguments, with a space before each.
     text: String,
     is_recording: bool,
+    /// True for `--from -`.
+    reads_stdin: bool,
     is_deep: bool,
 }
 
@@ -34,6 +37,10 @@ impl ClusterArguments {
             ("--conf", args.conf.clone()),
             ("--quorum", args.quorum.clone()),
             ("--cluster-id", cluster_id.map(str::to_owned)),
+            ("--kubeconfig", args.kubernetes.kubeconfig.clone()),
+            ("--context", args.kubernetes.context.clone()),
+            ("--namespace", args.kubernetes.namespace.clone()),
+            ("--rest", args.kubernetes.rest.clone()),
             ("--app", application.map(str::to_owned)),
             ("--rm", (!args.rm.is_empty()).then(|| args.rm.join(","))),
             ("--hadoop-conf", args.hadoop_conf.clone()),
@@ -63,6 +70,7 @@ impl ClusterArguments {
         Self {
             text,
             is_recording: args.from.is_some(),
+            reads_stdin: args.from.as_deref() == Some("-"),
             is_deep: request.is_deep,
         }
     }
@@ -95,6 +103,9 @@ impl ClusterArguments {
         command += &self.text;
         if self.is_deep && reads_storage && !command.contains(" --deep") {
             command += " --deep";
+        }
+        if self.reads_stdin {
+            return format!("{KUBECTL_COMMAND} | {command}");
         }
         command
     }

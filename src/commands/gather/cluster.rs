@@ -1,5 +1,8 @@
-//! Reads a cluster from ZooKeeper, the leader's REST API and YARN, or replays a recorded one.
+//! Reads a cluster from ZooKeeper or Kubernetes, the leader's REST API and YARN, or replays a recorded
+//! one.
 
+use super::kubernetes::leader::LeaderQuestion;
+use super::kubernetes::source::KubernetesAccess;
 use super::rest_urls::rest_urls;
 use super::{ClusterAccess, Context};
 use crate::cluster::hosts::PublishedPort;
@@ -32,6 +35,8 @@ const MOST_READINGS: usize = 8;
 pub(crate) struct Reading {
     pub(crate) live: Live,
     pub(crate) cluster: Cluster,
+    /// The Flink version, if the user, the leader or a FlinkDeployment says it.
+    pub(crate) version: Option<Version>,
     /// What the configuration says.
     pub(crate) context: Context,
     /// Other clusters below the root, if this one is absent.
@@ -159,13 +164,14 @@ impl Reading {
     pub(crate) fn of(live: Live, context: Context, flink_version: Option<Version>) -> Self {
         let cluster = read_cluster(&live, flink_version);
         let is_absent = !live.tree.has(&live.place.namespace);
-        let neighbours = if is_absent {
-            namespaces(&live.tree, &live.place)
-        } else {
-            Vec::new()
+        let neighbours = match &live.kubernetes {
+            _ if !is_absent => Vec::new(),
+            Some(reading) => reading.other_clusters.clone(),
+            None => namespaces(&live.tree, &live.place),
         };
 
         Self {
+            version: known_version(&live, flink_version),
             live,
             cluster,
             context,
@@ -182,23 +188,49 @@ impl Reading {
         };
 
         pending.finish(&mut self.live);
+        self.version = known_version(&self.live, access.flink_version);
         if self.cluster.detected.certain().is_none() {
             self.cluster = read_cluster(&self.live, access.flink_version);
         }
     }
 }
 
-/// The cluster in a reading. If its znodes fit several Flink versions, `flink_version` decides,
-/// else the version that the leader reports.
+/// `flink_version`, else the version that the leader reports, else that of the FlinkDeployment.
+fn known_version(live: &Live, flink_version: Option<Version>) -> Option<Version> {
+    let reported = || Version::of_release(live.rest.as_ref()?.flink_version.as_deref()?);
+    let declared = || live.kubernetes.as_ref()?.declared_version();
+    flink_version.or_else(reported).or_else(declared)
+}
+
+/// The cluster in a reading. If its znodes fit several Flink versions, the known version decides.
 fn read_cluster(live: &Live, flink_version: Option<Version>) -> Cluster {
-    let rest_version = || Version::of_release(live.rest.as_ref()?.flink_version.as_deref()?);
-    let version = flink_version.or_else(rest_version);
+    let version = known_version(live, flink_version);
+    if let Some(reading) = &live.kubernetes {
+        let mut cluster = Cluster::of_config_maps(reading, live.at_ms, version);
+        add_checkpoint_times(&mut cluster, live.rest.as_ref());
+        return cluster;
+    }
     Cluster::read(
         &live.tree,
         &live.place.namespace,
         &live.place.names,
         version,
     )
+}
+
+/// A ConfigMap does not say when a checkpoint was completed, but the leader does.
+fn add_checkpoint_times(cluster: &mut Cluster, rest: Option<&Rest>) {
+    for rest_job in rest.iter().flat_map(|rest| &rest.jobs) {
+        let job = cluster.jobs.iter_mut().find(|job| job.id == rest_job.id);
+        let mut pointers = job.into_iter().flat_map(|job| &mut job.checkpoints);
+        // The leader may repeat an answer from before the last checkpoint.
+        let pointer = pointers.rfind(|pointer| pointer.checkpoint.is_some() && !pointer.deleted);
+        if let Some((pointer, at_ms)) = pointer.zip(rest_job.checkpoint_at)
+            && rest_job.checkpoint <= pointer.checkpoint.map(|id| id.saturating_add(1))
+        {
+            pointer.written = at_ms;
+        }
+    }
 }
 
 /// The names of the nodes directly below the root.
@@ -272,6 +304,9 @@ pub(crate) fn begin(
     asks_rest: bool,
     host: &mut Host<'_>,
 ) -> Result<Reading, Error> {
+    if let Some(kubernetes) = &access.kubernetes {
+        return read_config_maps(access, kubernetes, asks_rest);
+    }
     if let Some(file) = &access.recording {
         return replay(file, access, asks_rest);
     }
@@ -283,21 +318,12 @@ pub(crate) fn begin(
     // This adds the servers that the configuration leaves out to `ensemble.members`.
     let surroundings = ensemble.surroundings();
     let mut live = Live {
-        at_ms: (host.now)(),
-        place: context.place.clone(),
-        deployment: context.deployment,
         masters: context.master_hosts(),
         members: ensemble.members.clone(),
         surroundings,
-        connections: Vec::new(),
         granted_ms: ensemble.session_timeout_ms,
         tree,
-        rest: None,
-        yarn: None,
-        store: None,
-        removed: Vec::new(),
-        disconnected: Vec::new(),
-        removed_files: Vec::new(),
+        ..Live::empty((host.now)(), context.place.clone(), context.deployment)
     };
 
     let is_absent = !live.tree.has(&live.place.namespace);
@@ -319,6 +345,7 @@ pub(crate) fn begin(
 
     let pending = PendingQuestions::start(access, &cluster, &context, asks_rest, runtimes, host)?;
     let mut reading = Reading {
+        version: access.flink_version,
         live,
         cluster,
         context,
@@ -332,6 +359,41 @@ pub(crate) fn begin(
         reading.await_answers(access);
     }
     Ok(reading)
+}
+
+/// Reads a cluster on Kubernetes, and asks its leader.
+fn read_config_maps(
+    access: &ClusterAccess,
+    kubernetes: &KubernetesAccess,
+    asks_rest: bool,
+) -> Result<Reading, Error> {
+    let (context, timeout) = (access.storage()?, access.timeout);
+    let runtimes = Runtimes::new()?;
+    let read = || {
+        let (reading, at_ms) = kubernetes.read(&runtimes, timeout)?;
+        let mut live = Live::empty(at_ms, context.place.clone(), context.deployment);
+        live.set_kubernetes(reading);
+        let cluster = read_cluster(&live, access.flink_version);
+        Ok::<_, Error>((live, cluster))
+    };
+
+    let (mut live, mut cluster) = read()?;
+    // A new leader publishes its addresses a moment after it has taken the lease.
+    if kubernetes.api.is_some() && !cluster.main_queue().is_empty() && !cluster.is_complete() {
+        runtimes.pause(Duration::from_secs(2));
+        (live, cluster) = read()?;
+    }
+
+    let reading = live.kubernetes.as_ref().filter(|_| asks_rest);
+    if let Some(question) = reading.and_then(|own| LeaderQuestion::new(kubernetes, own, &cluster)) {
+        let answer = runtimes.run(timeout * 5, question.ask(timeout));
+        live.rest = Some(answer.unwrap_or_else(|_| Rest {
+            url: hosts::leader(&cluster).unwrap_or_default().0,
+            error: Some("no answer within the time limit".to_owned()),
+            ..Rest::default()
+        }));
+    }
+    Ok(Reading::of(live, context.clone(), access.flink_version))
 }
 
 /// The ZooKeeper sessions of standby JobManagers that are connected to no ZooKeeper server. Empty

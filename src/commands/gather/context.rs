@@ -2,6 +2,8 @@
 
 use super::assessed::LoadedConfig;
 use crate::advice::Advice;
+use crate::cluster::kubernetes::objects::{KubernetesName, KubernetesObjects};
+use crate::cluster::kubernetes::options;
 use crate::cluster::place::ClusterLocation;
 use crate::cluster::reading::Live;
 use crate::cluster::storage::Location;
@@ -12,6 +14,7 @@ use crate::flink::login::LoginSettings;
 use crate::flink::scenarios::OutageExits;
 use crate::flink::target::{Deployment, Distribution, Masters};
 use crate::flink::{Settings, Version};
+use crate::words::quoted;
 
 /// What the configuration says about a cluster.
 #[derive(Debug, Clone)]
@@ -34,6 +37,8 @@ pub(crate) struct Context {
     pub(crate) outage_exits: Option<OutageExits>,
     /// The name of the configuration, for messages.
     pub(crate) from: String,
+    /// Why fctl does not open the HA storage, if an option of the cluster forbids that.
+    storage_refusal: Option<(String, Advice)>,
 }
 
 impl Context {
@@ -73,6 +78,7 @@ impl Context {
             settings,
             version: target.version,
             from: source.name.clone(),
+            storage_refusal: None,
         }
     }
 
@@ -98,6 +104,73 @@ impl Context {
         self
     }
 
+    /// Removes the `high-availability.cluster-id` that `--cluster-id` has set. On Kubernetes, that
+    /// flag means `kubernetes.cluster-id`.
+    pub(super) fn forget_typed_cluster_id(&mut self) {
+        let entries = &mut self.config.entries;
+        entries.pop_if(|entry| entry.key == "high-availability.cluster-id");
+        self.settings = Settings::resolve(&self.config, self.version, Distribution::Apache);
+    }
+
+    /// The same without the options that say where one cluster keeps its data.
+    pub(super) fn without_cluster_options(&self) -> Self {
+        let mut context = self.clone();
+        let entries = &mut context.config.entries;
+        entries.retain(|entry| {
+            !entry.key.starts_with("high-availability") && !entry.key.contains("result-store.")
+        });
+        context
+    }
+
+    /// Makes this the context of a cluster on Kubernetes. Options that are not set yet come from the
+    /// cluster's own configuration, else from its pointers.
+    pub(super) fn move_to_kubernetes(
+        &mut self,
+        api_server: Option<&str>,
+        name: &KubernetesName,
+        objects: &KubernetesObjects,
+    ) {
+        let mut own = objects.options(name);
+        for (key, value) in objects.reading(name).storage_options() {
+            own.entry(key).or_insert(value);
+        }
+
+        let is_unset = |key: &str| self.config.get(key).is_none();
+        own.retain(|key, _| is_unset(key));
+        if let Some((key, endpoint)) = options::take_foreign_endpoint(&mut own) {
+            self.storage_refusal = Some((
+                format!(
+                    "the cluster names the S3 server {endpoint}, and fctl does not send your credentials there unasked"
+                ),
+                format!(
+                    "if you trust that server, add -D {}",
+                    quoted(&format!("{key}={endpoint}"))
+                )
+                .into(),
+            ));
+        }
+        self.config.add_from_other_file(own);
+        self.settings = Settings::resolve(&self.config, self.version, Distribution::Apache);
+
+        self.place = self
+            .place
+            .clone()
+            .on_kubernetes(api_server.unwrap_or(""), name);
+        self.quorum_problem = Some((
+            format!(
+                "Kubernetes elects the leader of {}, and this command needs ZooKeeper",
+                self.place.namespace
+            ),
+            Advice::run("to see the leader", "fctl leader status"),
+        ));
+        self.deployment = Deployment::Kubernetes;
+        self.masters = None;
+        self.outage_exits = None;
+        if self.from.is_empty() {
+            self.from = format!("the cluster {}", self.place.namespace);
+        }
+    }
+
     /// True if the configuration names one cluster. On YARN the cluster-id is the application id,
     /// which no file holds.
     pub(super) fn has_cluster_id(&self) -> bool {
@@ -109,6 +182,18 @@ impl Context {
         match &self.quorum_problem {
             None => Ok(()),
             Some((message, help)) => Err(Error::usage(message, help.clone())),
+        }
+    }
+
+    /// Fails if the storage could only be opened by trusting an option of the cluster.
+    pub(super) fn check_storage_allowed(&self) -> Result<(), Error> {
+        match self.storage_refusal.clone() {
+            None => Ok(()),
+            Some((message, help)) => Err(Error::Unreachable {
+                message,
+                details: Vec::new(),
+                help,
+            }),
         }
     }
 
@@ -159,6 +244,9 @@ impl Context {
             from => from,
         };
         let quorum = self.place.quorum_text();
+        if self.place.api_server.is_some() {
+            return format!("Kubernetes at {quorum}");
+        }
         format!("configured by {from}, ZooKeeper at {quorum}")
     }
 

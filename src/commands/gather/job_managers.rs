@@ -4,8 +4,6 @@ use super::cluster::Reading;
 use super::rest_urls::rest_urls;
 use super::{ClusterAccess, Context};
 use crate::cluster::reading::{Live, Member, Rest};
-use crate::cluster::zookeeper::servers::Surroundings;
-use crate::cluster::zookeeper::tree::ZnodeTree;
 use crate::error::Error;
 use crate::flink::target::Deployment;
 use crate::io::rest::KnownAddresses;
@@ -38,7 +36,7 @@ pub(crate) fn alone(access: &ClusterAccess) -> Result<Reading, Error> {
 /// # Errors
 /// Returns `why`, the error of ZooKeeper, if no JobManager responds either.
 pub(crate) fn blind(access: &ClusterAccess, mut why: Error) -> Result<Reading, Error> {
-    if access.recording.is_some() {
+    if access.recording.is_some() || access.kubernetes.is_some() {
         return Err(why);
     }
 
@@ -87,21 +85,10 @@ fn words(rest: &Rest) -> String {
 
 fn reading(access: &ClusterAccess, context: Context, members: Vec<Member>, rest: Rest) -> Reading {
     let live = Live {
-        at_ms: now_ms(),
-        place: context.place.clone(),
-        deployment: context.deployment,
         masters: context.master_hosts(),
         members,
-        surroundings: Surroundings::default(),
-        connections: Vec::new(),
-        granted_ms: None,
-        tree: ZnodeTree::default(),
         rest: Some(rest),
-        yarn: None,
-        store: None,
-        removed: Vec::new(),
-        disconnected: Vec::new(),
-        removed_files: Vec::new(),
+        ..Live::empty(now_ms(), context.place.clone(), context.deployment)
     };
     Reading::of(live, context, access.flink_version)
 }

@@ -24,6 +24,7 @@ impl Reading {
         rules::run_live(&LiveSubject {
             live: &self.live,
             cluster: &self.cluster,
+            version: self.version,
             deployment: self.context.deployment,
             masters: self.context.masters.as_ref(),
             neighbours: &self.neighbours,
@@ -31,6 +32,13 @@ impl Reading {
             past,
             outage_exits: self.context.outage_exits,
         })
+    }
+
+    /// True for an application cluster on Kubernetes whose leader lists no job.
+    fn is_idle_application(&self) -> bool {
+        let rest = self.live.rest.as_ref();
+        self.cluster.is_application()
+            && rest.is_some_and(|rest| rest.error.is_none() && rest.jobs.is_empty())
     }
 
     /// The checks that could not be made.
@@ -47,6 +55,12 @@ impl Reading {
         let published = self.cluster.component("rest_server");
         if rest.is_none() && published.is_some_and(|component| component.info.is_some()) {
             skip("ZK007", "the leader's REST API was not asked".to_owned());
+        }
+
+        let kubernetes = self.live.kubernetes.as_ref();
+        let may_have_operator = kubernetes.filter(|own| own.may_have_operator());
+        if let Some(reason) = may_have_operator.and_then(|own| own.deployment_unknown.clone()) {
+            skip("KB003", reason);
         }
 
         if let Some(reason) = rest.and_then(|rest| rest.incomplete.clone()) {
@@ -107,6 +121,10 @@ impl StorageReading {
                 .as_ref()
                 .map_or_else(String::new, |r| r.cluster.namespace.clone()),
             has_leader: self.has_leader(),
+            is_idle_application: self
+                .reading
+                .as_ref()
+                .is_some_and(Reading::is_idle_application),
             upgrade: self.planned_upgrade(),
         })
     }

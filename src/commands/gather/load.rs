@@ -4,6 +4,7 @@ use super::access::ClusterAccess;
 use super::arguments::ClusterArguments;
 use super::cluster::existing_znodes;
 use super::context::Context;
+use super::kubernetes::{find, printed};
 use super::locate::{self, LocatedConfig};
 use super::{login, yarn};
 use crate::cli::ClusterRequest;
@@ -23,10 +24,12 @@ impl ClusterAccess {
             yarn::check_application_id(application)?;
         }
 
-        let LocatedConfig { loaded, other_file } = locate::load(request, host)?;
+        let is_last_resort = find::is_last_resort(request, host);
+        let LocatedConfig { loaded, other_file } = locate::load(request, is_last_resort, host)?;
         let mut access = Self {
             context: Context::new(loaded, args.quorum.is_some()),
             recording: args.from.clone(),
+            kubernetes: None,
             timeout: args.timeout,
             purpose: if request.writes {
                 Purpose::Change
@@ -44,6 +47,11 @@ impl ClusterAccess {
 
         if args.from.is_none() {
             login::configure(args, &access.context, host);
+        }
+
+        access.find_on_kubernetes(request, is_last_resort, host)?;
+        if access.kubernetes.is_some() {
+            return Ok(access);
         }
 
         let found_id = if !request.is_about_one || args.from.is_some() {
@@ -68,6 +76,46 @@ impl ClusterAccess {
             }
         }
         Ok(access)
+    }
+
+    /// Sets `kubernetes` if the command is about a cluster there.
+    fn find_on_kubernetes(
+        &mut self,
+        request: &ClusterRequest<'_>,
+        is_last_resort: bool,
+        host: &mut Host<'_>,
+    ) -> Result<(), Error> {
+        let (args, context) = (request.live, &mut self.context);
+        if let Some(file) = &args.from {
+            match printed::read(file, host)? {
+                Some(objects) => {
+                    self.kubernetes = Some(find::in_printed(request, objects, context)?)
+                }
+                None if args.cluster_id.is_some() || args.kubernetes.namespace.is_some() => {
+                    return Err(Error::usage(
+                        format!(
+                            "{file} is not the output of kubectl, and a recorded cluster has only one cluster"
+                        ),
+                        "leave out --cluster-id and --namespace",
+                    ));
+                }
+                None => {}
+            }
+            return Ok(());
+        }
+
+        let is_named = args.kubernetes.is_given() || request.is_about_all_namespaces;
+        if is_named || is_last_resort || find::is_configured(request, context, host) {
+            let mut found = find::at_api_server(request, context, host);
+            if let Err(error) = &mut found
+                && let Some(advice) = error.advice_mut().filter(|_| !is_named && is_last_resort)
+            {
+                let hint = "fctl asked Kubernetes because it found no Flink configuration (--conf names one)";
+                advice.text = format!("{hint}; {}", advice.text);
+            }
+            self.kubernetes = Some(found?);
+        }
+        Ok(())
     }
 }
 

@@ -23,15 +23,21 @@ pub(super) struct LocatedConfig {
     pub(super) other_file: Option<ConfigFile>,
 }
 
-/// Reads the configuration that the user named, else the first one that fctl finds.
+/// Reads the configuration that the user named, else the first one that fctl finds. With
+/// `has_none`, it is known that there is none.
 pub(super) fn load(
     request: &ClusterRequest<'_>,
+    has_none: bool,
     host: &mut Host<'_>,
 ) -> Result<LocatedConfig, Error> {
     let args = request.live;
-    let file = match args.from {
-        Some(_) => None,
-        None => find_file(request, host)?,
+    // With a flag for Kubernetes, a configuration that happens to be here is not what the user means.
+    let is_on_kubernetes =
+        args.conf.is_none() && (args.kubernetes.is_given() || request.is_about_all_namespaces);
+    let file = if args.from.is_some() || has_none || is_on_kubernetes {
+        None
+    } else {
+        find_file(request, host)?
     };
 
     let Some(file) = file else {
@@ -74,7 +80,7 @@ fn find_file(request: &ClusterRequest<'_>, host: &Host<'_>) -> Result<Option<Con
         (None, Err(_)) => {
             return Err(Error::usage(
                 "no Flink configuration found in $FLINK_CONF_DIR, $FLINK_HOME/conf, ./conf or the current directory",
-                "name one with --conf, or name the cluster with --quorum HOST:PORT,... and --cluster-id",
+                "name one with --conf, or name the cluster with --quorum HOST:PORT,... and --cluster-id; on Kubernetes, name a kubeconfig with --kubeconfig",
             ));
         }
     };

@@ -23,6 +23,7 @@ mod helmfile;
 mod ignored_lines;
 pub(crate) mod job_managers;
 mod judged;
+pub(crate) mod kubernetes;
 mod kustomize;
 mod load;
 mod locate;

@@ -33,6 +33,7 @@ pub(crate) fn read_store(
         Some(reading) => &reading.context,
         None => access.storage()?,
     };
+    context.check_storage_allowed()?;
     let hadoop = storage::hadoop_conf(access.hadoop_conf.as_deref(), &context.config, host.env)?;
     let s3 = S3Settings::resolve(&context.config, &hadoop, host.env);
     let place = locate_store(context, hadoop.default_authority())?;
@@ -46,7 +47,7 @@ pub(crate) fn read_store(
         pointers: Arc::clone(&pointers),
         deep: options.is_deep,
         read_all_checkpoints: options.opens_all,
-        siblings: true,
+        siblings: access.kubernetes.is_none(),
     };
     let (timeout, now_ms) = (access.timeout, (host.now)());
     let spinner = Spinner::new(&format!("reading {root}"));

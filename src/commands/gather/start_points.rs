@@ -57,7 +57,7 @@ pub(crate) fn known_jobs(recovery: &StorageReading) -> BTreeMap<String, KnownJob
         let known = KnownJob {
             name: graph.name.map(str::to_owned),
             rest: None,
-            is_stored: stored.graph.as_ref().is_some_and(|graph| !graph.deleted),
+            is_stored: reading.cluster.starts_job(stored),
             stored_checkpoint: stored.latest_checkpoint_id(),
             takeover: forecasts.find(|f| f.job == stored.id).map(|f| f.outcome),
         };
@@ -209,6 +209,7 @@ pub(crate) fn search(
     wanted: WantedJobs,
     host: &Host<'_>,
 ) -> Result<FoundStartPoints, Error> {
+    context.check_storage_allowed()?;
     let hadoop = storage::hadoop_conf(access.hadoop_conf.as_deref(), &context.config, host.env)?;
     let s3 = S3Settings::resolve(&context.config, &hadoop, host.env);
     let defaults = path_defaults(context, hadoop.default_authority());

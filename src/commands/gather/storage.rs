@@ -6,8 +6,8 @@ use super::job_managers;
 use super::read_store::{Pointers, pointers_of, read_store};
 pub(crate) use super::storage_options::StorageOptions;
 use crate::cli::recovery::Half;
-use crate::cluster::state_loss;
 use crate::cluster::storage::{StorageCheck, StoreReading};
+use crate::cluster::{Cluster, state_loss};
 use crate::commands::host::Host;
 use crate::error::Error;
 use crate::flink::version::Version;
@@ -209,7 +209,11 @@ fn read(
     let (store, pointers) = if access.recording.is_some() {
         let store = reading.as_mut().and_then(|r| r.live.store.take());
         if store.is_none() {
-            unread.skip("storage", "the recorded cluster contains no list of files");
+            let input = access
+                .kubernetes
+                .as_ref()
+                .map_or("the recorded cluster", |_| "the output of kubectl");
+            unread.skip("storage", format!("{input} contains no list of files"));
         }
         (store, None)
     } else {
@@ -224,6 +228,9 @@ fn read(
     }
 
     let check = join(reading.as_ref(), store.as_ref(), pointers, options.min_age);
+    if let Some(reading) = &mut reading {
+        add_pointer_times(&mut reading.cluster, &check);
+    }
     let cluster = reading.as_ref().map(|reading| &reading.cluster);
     let dispatcher = cluster.and_then(|cluster| cluster.component("dispatcher"));
     let leader = dispatcher.and_then(|component| component.owner);
@@ -245,6 +252,21 @@ fn read(
             has_begun: true,
         }),
     })
+}
+
+/// A ConfigMap does not say when a checkpoint was completed, but the time of its file does.
+fn add_pointer_times(cluster: &mut Cluster, check: &StorageCheck) {
+    if cluster.kubernetes.is_none() {
+        return;
+    }
+    for job in &mut cluster.jobs {
+        for checked in check.pointers_of_job(&job.id) {
+            let mut pointers = job.checkpoints.iter_mut();
+            if let Some(pointer) = pointers.find(|own| own.znode == checked.pointer.znode) {
+                pointer.written = pointer.written.max(checked.pointer.written_ms);
+            }
+        }
+    }
 }
 
 /// What was not read, and why.

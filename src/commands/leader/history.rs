@@ -113,6 +113,7 @@ fn wanted(args: &History, host: &mut Host<'_>) -> Result<Option<Wanted>, Error> 
         writes: false,
         is_about_one: false,
         needs_configuration: true,
+        is_about_all_namespaces: false,
     };
 
     let access = ClusterAccess::load(&request, host)?;

@@ -150,6 +150,7 @@ fn takeover_text(recovery: &StorageReading, forecast: &Forecast) -> String {
             "LOSES ALL STATE".to_owned()
         }
         (TakeoverOutcome::StartsFresh, _) => "starts without its state".to_owned(),
+        (TakeoverOutcome::Forgotten, _) => "IS NOT STARTED".to_owned(),
         (TakeoverOutcome::Unknown, _) => "unknown".to_owned(),
     }
 }

@@ -36,11 +36,17 @@ fn check(recovery: &StorageReading, findings: &[Diagnostic], topic: Topic) -> St
     let is_about = |finding: &&Diagnostic| {
         rules::cluster_rule(finding).is_some_and(|rule| rule.topic == topic)
     };
+    let reading = recovery.reading.as_ref();
+    let name = match reading.and_then(|reading| reading.live.kubernetes.as_ref()) {
+        Some(_) if topic == Topic::ZooKeeper => "kubernetes",
+        _ => topic.name(),
+    };
+
     let mut findings = findings.iter().filter(|f| f.severity > Severity::Info);
     // The findings are sorted, the worst first.
     if let Some(worst) = findings.find(is_about) {
         return StatusCheck {
-            name: topic.name(),
+            name,
             status: match worst.severity {
                 Severity::Error => "fail",
                 _ => "warn",
@@ -52,7 +58,7 @@ fn check(recovery: &StorageReading, findings: &[Diagnostic], topic: Topic) -> St
 
     let detail = well(recovery, topic);
     StatusCheck {
-        name: topic.name(),
+        name,
         status: if detail.is_some() { "pass" } else { "skipped" },
         detail: detail.unwrap_or_else(|| "not known".to_owned()),
         next: None,
@@ -66,6 +72,12 @@ fn well(recovery: &StorageReading, topic: Topic) -> Option<String> {
     let rest = live.rest.as_ref().filter(|rest| rest.error.is_none());
 
     match topic {
+        Topic::ZooKeeper if live.kubernetes.is_some() => {
+            let config_maps = &live.kubernetes.as_ref()?.config_maps;
+            Some(counted(config_maps.len(), "ConfigMap"))
+        }
+        // ConfigMaps do not show standby JobManagers.
+        Topic::Standby if live.kubernetes.is_some() => None,
         Topic::ZooKeeper => {
             let up = live.members.iter().filter(|m| m.serves()).count();
             let servers = counted(live.members.len(), "ZooKeeper server");

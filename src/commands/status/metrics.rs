@@ -43,9 +43,12 @@ pub(super) fn of(recovery: &StorageReading, findings: &[Diagnostic]) -> Vec<Metr
     let is_up = live.rest.as_ref().is_some_and(|rest| rest.error.is_none());
     metrics.push(Metric::new("fctl_leader_up", help, i64::from(is_up)));
 
-    let standbys = cluster.main_queue().len().saturating_sub(1);
-    let help = "Standby JobManagers";
-    metrics.push(Metric::count("fctl_standbys", help, standbys));
+    // ConfigMaps do not show standby JobManagers.
+    if live.kubernetes.is_none() {
+        let standbys = cluster.main_queue().len().saturating_sub(1);
+        let help = "Standby JobManagers";
+        metrics.push(Metric::count("fctl_standbys", help, standbys));
+    }
 
     metrics.extend(of_running_jobs(reading));
     if recovery.store.is_some() {

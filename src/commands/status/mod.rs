@@ -162,6 +162,15 @@ fn read(
         ..StorageOptions::default()
     };
     let mut recovery = storage::gather_reachable(access, options, host)?;
+    // Somebody who has only a kubeconfig seldom has access to the storage. The first line says that it
+    // was not checked.
+    if access
+        .kubernetes
+        .as_ref()
+        .is_some_and(|own| own.is_storage_guessed)
+    {
+        recovery.errors.clear();
+    }
     restart::add_to_failed_jobs(access, &mut recovery, host);
     let Some(reading) = &recovery.reading else {
         return Ok((recovery, String::new()));
@@ -171,7 +180,11 @@ fn read(
         Some(mode) => well_without_zookeeper(reading, mode),
         None => {
             let store = recovery.store.as_ref();
-            verdict::well(reading, store.map(|_| recovery.check.takeover.as_slice()))
+            let well = verdict::well(reading, store.map(|_| recovery.check.takeover.as_slice()));
+            match store {
+                None if reading.live.kubernetes.is_some() => format!("{well}, storage not checked"),
+                _ => well,
+            }
         }
     };
     Ok((recovery, well))

@@ -52,6 +52,7 @@ fn running_version(live: &LiveArgs, host: &mut Host<'_>) -> Result<(NamedVersion
         writes: false,
         is_about_one: true,
         needs_configuration: true,
+        is_about_all_namespaces: false,
     };
     let access = ClusterAccess::load(&request, host)?;
     let reading = if access.mode_without_zookeeper()?.is_some() {

@@ -245,6 +245,7 @@ async fn with_checkpoints(client: Client, base: String, job: RestJob) -> RestJob
         // Without periodic checkpoints, Flink shows the largest number there is.
         interval_ms: interval_ms.filter(|ms| (1..i64::MAX / 4).contains(ms)),
         checkpoints: counts(&statistics["counts"]),
+        restored_checkpoint: statistics["latest"]["restored"]["id"].as_i64(),
         needed_slots,
         checkpoint_paths: checkpoint_paths(&statistics["latest"]),
         retention: retention(&settings["externalization"]),

@@ -141,6 +141,9 @@ fn check_takeover(input: &PlanInput<'_>, forecast: &Forecast) -> Result<(), Stri
         TakeoverOutcome::Fatal => {
             return Err(format!("the next leader would crash: {who}: {reason}"));
         }
+        TakeoverOutcome::Forgotten => {
+            return Err(format!("the next leader would not start {who}: {reason}"));
+        }
         TakeoverOutcome::RestartLoop => {
             return Err(format!("{who} would fail again and again: {reason}"));
         }

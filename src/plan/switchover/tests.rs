@@ -143,6 +143,7 @@ fn cluster(scenario: &Scenario) -> Cluster {
             next_checkpoint: None,
         }],
         denied: Vec::new(),
+        kubernetes: None,
         election: vec!["/flink/orders/leader".to_owned()],
     }
 }
@@ -174,6 +175,7 @@ fn live(scenario: &Scenario, config: &Config, settings: &Settings) -> Live {
         connections: Vec::new(),
         granted_ms: None,
         tree: ZnodeTree::default(),
+        kubernetes: None,
         rest: Some(Rest {
             url: "http://jm1.example.net:8081".to_owned(),
             latency_ms: 1,

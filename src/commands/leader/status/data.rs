@@ -1,6 +1,10 @@
 //! The `data` of `leader status`: the frozen shape of `schemas/report.v1.json`.
 
 use super::only::Only;
+use crate::cluster::kubernetes::config_map::ConfigMap;
+use crate::cluster::kubernetes::deployment::OperatorDeployment;
+use crate::cluster::kubernetes::lease::Lease;
+use crate::cluster::kubernetes::reading::KubernetesReading;
 use crate::cluster::place::address;
 use crate::cluster::yarn::{AfterFailure, Application, Attempt, Manager, Yarn};
 use crate::cluster::zookeeper::znode::session_text;
@@ -71,6 +75,9 @@ impl Serialize for StatusData<'_> {
         map.serialize_entry("jobs", &LazyList(jobs))?;
         map.serialize_entry("members", &members)?;
         map.serialize_entry("yarn", &reading.live.yarn.as_ref().map(yarn))?;
+        if let Some(own) = &reading.live.kubernetes {
+            map.serialize_entry("kubernetes", &kubernetes(reading, own))?;
+        }
         map.serialize_entry("task_managers", &rest.and_then(|r| r.task_managers))?;
         map.end()
     }
@@ -90,6 +97,32 @@ fn cluster_object(reading: &Reading, given: Option<crate::flink::Version>) -> Va
         "layout_candidates": cluster.detected.candidates.iter().map(|l| l.name).collect::<Vec<_>>(),
         "flink": flink,
         "flink_source": source,
+    })
+}
+
+fn kubernetes(reading: &Reading, own: &KubernetesReading) -> Value {
+    let lease = |lease: &Lease| {
+        let record = lease.record.as_ref();
+        json!({
+            "config_map": lease.config_map,
+            "state": lease.state.name(),
+            "holder": record.map(|record| &record.holder),
+            "duration_ms": record.map(|record| record.duration_ms),
+            "acquired": record.map(|record| time(record.acquired_ms)),
+            "renewed": record.map(|record| time(record.renewed_ms)),
+        })
+    };
+    let deployment = |own: &OperatorDeployment| json!({"name": own.name, "suspended": own.is_suspended, "job_state": own.job_state, "error": own.error});
+
+    let facts = reading.cluster.kubernetes.as_ref();
+    json!({
+        "api_server": reading.live.place.api_server.as_ref().filter(|url| !url.is_empty()),
+        "context": own.context,
+        "namespace": own.namespace,
+        "config_maps": own.config_maps.iter().map(ConfigMap::name).collect::<Vec<_>>(),
+        "application": reading.cluster.is_application(),
+        "lease": facts.and_then(|facts| facts.lease.as_ref()).map(lease),
+        "deployment": own.deployment.as_ref().map(deployment),
     })
 }
 

@@ -9,6 +9,7 @@ mod raw;
 pub(super) mod text;
 pub(super) mod watch;
 
+use crate::advice::Advice;
 use crate::cli::leader::LeaderStatusArgs;
 use crate::cluster::hosts::HostRole;
 use crate::commands::gather::cluster::{self, Reading};
@@ -34,6 +35,14 @@ pub(crate) fn run(
     };
 
     if let Some(node) = &args.raw {
+        if let Some(kubernetes) = &reading.live.kubernetes {
+            let command = format!("{} get configmaps -o yaml", kubernetes.kubectl());
+            let help = Advice::run("to see the ConfigMaps", command);
+            return Err(Error::usage(
+                "--raw shows a znode, and a cluster on Kubernetes has none",
+                help,
+            ));
+        }
         return raw::run(&reading, node);
     }
     if args.role

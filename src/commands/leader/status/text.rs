@@ -4,9 +4,10 @@ use super::data::release;
 use super::only::Only;
 use crate::cluster::address::authority;
 use crate::cluster::hosts::HostEvidence;
+use crate::cluster::kubernetes::lease::Lease;
 use crate::cluster::yarn::AfterFailure;
 use crate::cluster::zookeeper::znode::session_text;
-use crate::cluster::{Cluster, Component, Contender, Job, PublishState};
+use crate::cluster::{Cluster, Component, Contender, Job, Pointer, PublishState};
 use crate::commands::gather::cluster::Reading;
 use crate::commands::verdict;
 use crate::report::screen::Screen;
@@ -30,7 +31,13 @@ pub(crate) fn sections(
     if only.is_everything() {
         let is_well = findings.iter().all(|f| f.severity == Severity::Info);
         let order = is_well.then(|| restart_order_text(reading)).flatten();
-        let queues = queues(reading, verbose);
+        let queues = match &cluster.kubernetes {
+            Some(kubernetes) => kubernetes
+                .lease
+                .as_ref()
+                .map(|lease| lease_table(reading, lease, verbose)),
+            None => queues(reading, verbose),
+        };
         sections.extend(queues.map(|queues| queues.footer(order.unwrap_or_default())));
         sections.extend(yarn(reading));
     }
@@ -216,6 +223,30 @@ fn queue_row(reading: &Reading, contender: &Contender, verbose: bool) -> Vec<Str
     row
 }
 
+/// The leader on Kubernetes. ConfigMaps do not show standby JobManagers.
+fn lease_table(reading: &Reading, lease: &Lease, verbose: bool) -> Section {
+    let now_ms = reading.live.at_ms;
+    let held = lease.held();
+    let host = held.and_then(|record| reading.evidence().host(record.session()));
+    let since = held.map(|record| {
+        let leads_ms = now_ms.saturating_sub(record.acquired_ms);
+        format!("{} ({})", moment(record.acquired_ms), span(leads_ms))
+    });
+    let record = lease.record.as_ref();
+    let renewed = record.map(|record| format!("{} ago", span(record.age_ms(now_ms))));
+
+    let mut header = vec!["leader", "since (UTC)", "lease", "renewed"];
+    let mut row = vec![host, since, Some(lease.state.name().to_owned()), renewed];
+    if verbose {
+        header.push("holder");
+        row.push(record.map(|record| record.holder.clone()));
+    }
+    let cells = row
+        .into_iter()
+        .map(|cell| cell.unwrap_or_else(|| "-".to_owned()));
+    Section::table(header, [cells.collect()])
+}
+
 fn short_id(id: &str) -> &str {
     id.get(..8).unwrap_or(id)
 }
@@ -298,7 +329,8 @@ fn job_row(reading: &Reading, job: &Job, has_state: bool, verbose: bool) -> Vec<
 
     let latest = job.latest_checkpoint();
     let id = latest.and_then(|pointer| pointer.checkpoint);
-    let age_ms = latest.map(|pointer| reading.live.at_ms.saturating_sub(pointer.written));
+    let written_ms = latest.and_then(Pointer::written_at);
+    let age_ms = written_ms.map(|at_ms| reading.live.at_ms.saturating_sub(at_ms));
     row.push(id.map_or_else(|| "none".to_owned(), |id| id.to_string()));
     row.push(or_dash(age_ms.map(span)));
     row
@@ -330,12 +362,11 @@ pub(crate) fn footer(
     let up = members.iter().filter(|member| member.is_up()).count();
     let (flink, source) = release(reading, given);
 
-    let mut parts = vec![format!(
-        "{} on {} ({up} of {} up)",
-        place.namespace,
-        place.quorum_text(),
-        members.len(),
-    )];
+    let location = format!("{} on {}", place.namespace, place.quorum_text());
+    let mut parts = vec![match reading.live.kubernetes {
+        Some(_) => location,
+        None => format!("{location} ({up} of {} up)", members.len()),
+    }];
     if verbose {
         parts.push(format!("layout {}", reading.cluster.detected.name()));
     }

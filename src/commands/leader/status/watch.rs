@@ -10,7 +10,6 @@ use crate::cluster::changes::{ChangeKind, ClusterChange, LeaderLife, LeaderLossR
 use crate::cluster::hosts::{self, PublishedPort};
 use crate::cluster::past::RecentHistory;
 use crate::cluster::reading::{Live, Member, Rest};
-use crate::cluster::zookeeper::servers::Surroundings;
 use crate::cluster::zookeeper::tree::ZnodeTree;
 use crate::cluster::zookeeper::znode::session_text;
 use crate::commands::gather::cluster::Reading;
@@ -250,21 +249,9 @@ impl Screen {
     /// Makes a reading from a tree of znodes. Other events add what REST says.
     fn reading_from(&self, tree: ZnodeTree, at_ms: i64) -> Reading {
         let live = Live {
-            at_ms,
-            place: self.context.place.clone(),
-            deployment: self.context.deployment,
-            masters: Vec::new(),
             members: self.members.clone(),
-            surroundings: Surroundings::default(),
-            connections: Vec::new(),
-            granted_ms: None,
             tree,
-            rest: None,
-            yarn: None,
-            store: None,
-            removed: Vec::new(),
-            disconnected: Vec::new(),
-            removed_files: Vec::new(),
+            ..Live::empty(at_ms, self.context.place.clone(), self.context.deployment)
         };
         Reading::of(live, self.context.clone(), self.flink_version)
     }

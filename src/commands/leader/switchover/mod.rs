@@ -40,6 +40,9 @@ pub(crate) fn run(
     host: &mut Host<'_>,
 ) -> Result<Outcome, Error> {
     check_arguments(args, access)?;
+    if access.kubernetes.is_some() {
+        access.cluster()?;
+    }
     if let Some(at) = args.at {
         wait_until::agree(at, (host.now)())?;
     }

@@ -1,0 +1,121 @@
+//! A FlinkDeployment of the Flink Kubernetes operator.
+
+use super::options::{ClusterOptions, is_taken};
+use crate::flink::Version;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+/// The part of a FlinkDeployment that fctl uses. Its name is the cluster-id.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct OperatorDeployment {
+    pub name: String,
+    pub namespace: String,
+    /// `spec.flinkVersion`, for example `v1_20`.
+    pub flink_version: String,
+    /// True if it has `spec.job`: an application cluster.
+    pub has_job: bool,
+    /// True if `spec.job.state` is `suspended`. Then no JobManager runs.
+    pub is_suspended: bool,
+    /// `spec.jobManager.replicas`.
+    pub replicas: Option<i64>,
+    /// `spec.job.savepointRedeployNonce`.
+    pub redeploy_nonce: Option<i64>,
+    /// `status.jobStatus.jobId`.
+    pub job_id: Option<String>,
+    /// `status.jobStatus.state`, for example `FINISHED`.
+    pub job_state: Option<String>,
+    /// The message of `status.error`.
+    pub error: Option<String>,
+    /// The savepoint or checkpoint with which the operator last stopped the job, else its latest
+    /// savepoint.
+    pub savepoint: Option<String>,
+    /// `Argo CD` or `Flux`, if one of them applies the object from Git.
+    pub applied_by: Option<String>,
+    /// `spec.flinkConfiguration`. It may have secrets, so it is not recorded.
+    #[serde(skip)]
+    pub options: ClusterOptions,
+}
+
+/// The savepoint path that the operator sets when a job must be restored from its HA data. No such
+/// file exists, so the job fails instead of starting without its state.
+pub const LAST_STATE_PATH: &str = "KUBERNETES_OPERATOR_LAST_STATE";
+
+impl OperatorDeployment {
+    pub fn read(object: &Value) -> Self {
+        let (metadata, spec) = (&object["metadata"], &object["spec"]);
+        let job_status = &object["status"]["jobStatus"];
+        let savepoint = text(&job_status["upgradeSavepointPath"])
+            .or_else(|| text(&job_status["savepointInfo"]["lastSavepoint"]["location"]));
+
+        let mut options = ClusterOptions::new();
+        add_options(&spec["flinkConfiguration"], "", &mut options);
+        Self {
+            name: text(&metadata["name"]).unwrap_or_default(),
+            namespace: text(&metadata["namespace"]).unwrap_or_default(),
+            flink_version: text(&spec["flinkVersion"]).unwrap_or_default(),
+            has_job: spec["job"].is_object(),
+            is_suspended: spec["job"]["state"] == "suspended",
+            replicas: spec["jobManager"]["replicas"].as_i64(),
+            redeploy_nonce: spec["job"]["savepointRedeployNonce"].as_i64(),
+            job_id: text(&job_status["jobId"]),
+            job_state: text(&job_status["state"]),
+            error: text(&object["status"]["error"]).map(|error| error_message(&error)),
+            savepoint: savepoint.filter(|path| path != LAST_STATE_PATH),
+            applied_by: applied_by(metadata).map(str::to_owned),
+            options,
+        }
+    }
+
+    pub fn version(&self) -> Option<Version> {
+        Version::of_release(&self.flink_version.trim_start_matches('v').replace('_', "."))
+    }
+}
+
+fn text(value: &Value) -> Option<String> {
+    value
+        .as_str()
+        .filter(|text| !text.is_empty())
+        .map(str::to_owned)
+}
+
+/// The messages of an error and of its causes. From operator 1.3 on, the error is JSON.
+fn error_message(error: &str) -> String {
+    let object: Value = serde_json::from_str(error).unwrap_or_default();
+    let causes = object["throwableList"].as_array().into_iter().flatten();
+    let all = std::iter::once(&object).chain(causes);
+    let mut messages: Vec<String> = all.filter_map(|one| text(&one["message"])).collect();
+    if messages.is_empty() {
+        messages.push(error.to_owned());
+    }
+    messages.join("; ").chars().take(2_000).collect()
+}
+
+/// Adds the options of a map, which newer operators allow to be nested.
+fn add_options(value: &Value, key: &str, options: &mut ClusterOptions) {
+    match value {
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                let dot = if key.is_empty() { "" } else { "." };
+                add_options(field, &format!("{key}{dot}{name}"), options);
+            }
+        }
+        Value::Null => {}
+        _ if !is_taken(key) => {}
+        _ => {
+            let written = text(value).unwrap_or_else(|| value.to_string());
+            options.insert(key.to_owned(), written);
+        }
+    }
+}
+
+fn applied_by(metadata: &Value) -> Option<&'static str> {
+    let maps = [&metadata["labels"], &metadata["annotations"]].into_iter();
+    let mut keys = maps.filter_map(Value::as_object).flat_map(|map| map.keys());
+    keys.find_map(|key| {
+        if key.starts_with("argocd.argoproj.io/") {
+            return Some("Argo CD");
+        }
+        key.contains(".toolkit.fluxcd.io/").then_some("Flux")
+    })
+}

@@ -1,0 +1,50 @@
+//! The pod of a JobManager.
+
+use super::config_map::ObjectMeta;
+use serde::Deserialize;
+
+/// The label of JobManager pods in Flink's own manifests, in native clusters and with the operator.
+pub const JOB_MANAGER_SELECTOR: &str = "component=jobmanager";
+
+/// The part of a pod that fctl uses.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Deserialize)]
+#[serde(default)]
+pub struct JobManagerPod {
+    pub metadata: ObjectMeta,
+    status: PodStatus,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Deserialize)]
+#[serde(default)]
+struct PodStatus {
+    phase: String,
+    #[serde(rename = "podIP")]
+    pod_ip: String,
+}
+
+/// The pod behind the host that a leader publishes. That is the address or the name of a pod. If it
+/// is a Service, any running JobManager pod of the cluster is taken.
+pub fn find_leader_pod<'a>(
+    pods: &'a [JobManagerPod],
+    host: &str,
+    cluster_id: &str,
+) -> Option<&'a JobManagerPod> {
+    let running = || pods.iter().filter(|pod| pod.status.phase == "Running");
+    let first_label = host.split('.').next().unwrap_or(host);
+    let is_host =
+        |pod: &&JobManagerPod| pod.status.pod_ip == host || pod.metadata.name == first_label;
+    if let Some(pod) = running().find(is_host) {
+        return Some(pod);
+    }
+
+    // Another pod cannot stand in for one whose address is gone.
+    if host.parse::<core::net::IpAddr>().is_ok() {
+        return None;
+    }
+    let is_of_cluster = |pod: &&JobManagerPod| {
+        let app = pod.metadata.labels.get("app");
+        app.is_some_and(|app| app == cluster_id) || pod.metadata.name.starts_with(first_label)
+    };
+    // A standby JobManager forwards requests to the leader, so any of them will do.
+    running().find(is_of_cluster)
+}
