@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 Whether the namespace of the cluster (root path and cluster-id) exists in ZooKeeper, and whether fctl is allowed to read
-it.
+it. On Kubernetes, whether the cluster has a ConfigMap of its high availability.
 
 ## Why it matters
 If the namespace does not exist, no JobManager with this configuration has ever run on these ZooKeeper servers, or it
@@ -25,7 +25,8 @@ ran with another root path or cluster-id. If fctl is not allowed to read a znode
 
 ## Fix
 Check `high-availability.zookeeper.path.root`, `high-availability.cluster-id` (on YARN, the application id) and the
-chroot. If fctl is not allowed to read a znode, check the ACL of the znode.
+chroot. If fctl is not allowed to read a znode, check the ACL of the znode. On Kubernetes, check
+`kubernetes.cluster-id` and `kubernetes.namespace`.
 
 ## Flink versions
 All.",

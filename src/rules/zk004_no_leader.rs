@@ -16,7 +16,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 Whether a JobManager is first in the queue of the election, and whether the leader of the dispatcher is published. fctl
 reads ZooKeeper twice, 2 s apart, before it reports this: the queue (`latch`) is a container znode, which can be missing
-for a moment during a normal leader change.
+for a moment during a normal leader change. On Kubernetes, whether the lease has expired, and whether its holder has
+published its addresses.
 
 ## Why it matters
 Without a leader, no job can be submitted, and running jobs are not supervised.
@@ -26,7 +27,8 @@ Without a leader, no job can be submitted, and running jobs are not supervised.
 
 ## Fix
 Start a JobManager. Restart those that run, too: in Flink 1.18 to 2.2, a JobManager that hung for longer than its
-session timeout connects to ZooKeeper again, but never becomes the leader (CURATOR-724).
+session timeout connects to ZooKeeper again, but never becomes the leader (CURATOR-724). On Kubernetes, Flink 1.18.0 and
+1.18.1 never lead again after they have lost the lease: restart the pod.
 
 ## Flink versions
 All.",

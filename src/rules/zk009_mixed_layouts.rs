@@ -13,6 +13,7 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 Which Flink versions create znodes like those in the namespace, and whether other Flink versions have left znodes there.
+On Kubernetes, whether there are ConfigMaps both of Flink up to 1.14 and of a later version.
 
 ## Why it matters
 The znodes of Flink changed five times between 1.12 and 2.3. The Flink version that runs now may not have taken over

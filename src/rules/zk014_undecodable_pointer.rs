@@ -22,6 +22,9 @@ Every JobManager that becomes the leader reads all of them. If Flink cannot deco
 that checkpoint and restores an older one. If it cannot decode the pointer to a job graph or an execution plan, the new
 leader crashes, and so does each standby JobManager after it.
 
+On Kubernetes, a value that is not Base64 always crashes the leader. From Flink 1.15 on, the leader skips any other pointer
+to a job that it cannot decode, so the job is gone without an error.
+
 ## Example
 A pointer was cut off after 100 bytes.
 

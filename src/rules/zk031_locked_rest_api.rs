@@ -13,7 +13,8 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 Whether fctl and the leader's REST API accept each other's certificates and ciphers. fctl uses the stores in
-`security.ssl.rest.*`, as Flink's own client does.
+`security.ssl.rest.*`, as Flink's own client does. On Kubernetes, also whether fctl reaches the REST API at all, directly or
+through the pod proxy of the API server.
 
 ## Why it matters
 The leader runs, but fctl cannot see its jobs, checkpoints and TaskManagers.

@@ -137,7 +137,7 @@ fn the_page_of_the_rules_is_fresh() {
 
 Look up what a finding means, and what to do about it. `fctl explain HA003` shows the same text in a terminal.
 
-`fctl recovery check` reports the rules ST, `fctl leader status` ZK and some of YN, and `fctl validate` all others. The test suite
+`fctl recovery check` reports the rules ST, `fctl status` also ZK, KB and some of YN, and `fctl validate` all others. The test suite
 writes this page.
 
 | rule | name | worst | what |

@@ -13,7 +13,7 @@ pub const CLUSTER_ID_KEY: &str = "kubernetes.cluster-id";
 
 /// The beginnings of the options that fctl takes from a cluster. Others could make fctl open files
 /// of this machine, or log in somewhere with them.
-const TAKEN: [&str; 17] = [
+const TAKEN: [&str; 15] = [
     "high-availability",
     "kubernetes.cluster-id",
     "kubernetes.jobmanager.replicas",
@@ -28,15 +28,20 @@ const TAKEN: [&str; 17] = [
     "pipeline.jars",
     "$internal.flink.version",
     "$internal.pipeline.job-id",
-    "s3.",
-    "fs.s3a.",
     "fs.default-scheme",
 ];
+
+/// The options for S3 that fctl takes. Others could choose credentials of this machine.
+const S3_ENDPOINT: &str = "s3.endpoint";
+const S3_ACCESS_KEY: [&str; 2] = ["s3.access-key", "s3.access.key"];
+const S3_SECRET_KEY: [&str; 2] = ["s3.secret-key", "s3.secret.key"];
+const S3_PATH_STYLE: [&str; 2] = ["s3.path-style-access", "s3.path.style.access"];
 
 /// True for an option that fctl takes from a cluster.
 pub(super) fn is_taken(key: &str) -> bool {
     let is_zookeepers = key.starts_with("high-availability.zookeeper.");
-    !is_zookeepers && TAKEN.iter().any(|start| key.starts_with(start))
+    let is_for_s3 = key == S3_ENDPOINT || [S3_ACCESS_KEY, S3_SECRET_KEY, S3_PATH_STYLE].as_flattened().contains(&key);
+    is_for_s3 || (!is_zookeepers && TAKEN.iter().any(|start| key.starts_with(start)))
 }
 
 /// The options in a ConfigMap with Flink's configuration file. `None` for other ConfigMaps.
@@ -58,18 +63,14 @@ pub(super) fn of_config_map(map: &ConfigMap) -> Option<ClusterOptions> {
     Some(options)
 }
 
-/// Takes the address of an S3 server out of options that have no access key for it. Otherwise the
-/// credentials of the user would go to a server that somebody else has named.
+/// Takes the address of an S3 server out of options that have no credentials for it. Otherwise those
+/// of the user would go to a server that somebody else has named.
 pub fn take_foreign_endpoint(options: &mut ClusterOptions) -> Option<(String, String)> {
-    let has_key = |key: &String| key.ends_with("access-key") || key.ends_with("access.key");
-    if options.keys().any(has_key) {
+    let is_set = |key: &&str| options.get(*key).is_some_and(|value| !value.trim().is_empty());
+    if S3_ACCESS_KEY.iter().any(is_set) && S3_SECRET_KEY.iter().any(is_set) {
         return None;
     }
-    let is_endpoint = |key: &str| key.ends_with(".endpoint");
-    let (key, endpoint) = options.iter().find(|(key, _)| is_endpoint(key))?;
-    let found = (key.clone(), endpoint.clone());
-    options.retain(|key, _| !is_endpoint(key));
-    Some(found)
+    options.remove_entry(S3_ENDPOINT)
 }
 
 /// The time between two renewals of the lease, in milliseconds, if an option sets it.

@@ -137,7 +137,13 @@ impl Context {
 
         let is_unset = |key: &str| self.config.get(key).is_none();
         own.retain(|key, _| is_unset(key));
-        if let Some((key, endpoint)) = options::take_foreign_endpoint(&mut own) {
+        let foreign_endpoint = options::take_foreign_endpoint(&mut own);
+        self.config.add_from_other_file(own);
+        self.settings = Settings::resolve(&self.config, self.version, Distribution::Apache);
+
+        let storage_dir = self.settings.ha.storage_dir.value.as_deref();
+        let may_use_s3 = storage_dir.is_none_or(|path| path.starts_with("s3"));
+        if let Some((key, endpoint)) = foreign_endpoint.filter(|_| may_use_s3) {
             self.storage_refusal = Some((
                 format!(
                     "the cluster names the S3 server {endpoint}, and fctl does not send your credentials there unasked"
@@ -149,8 +155,6 @@ impl Context {
                 .into(),
             ));
         }
-        self.config.add_from_other_file(own);
-        self.settings = Settings::resolve(&self.config, self.version, Distribution::Apache);
 
         self.place = self
             .place

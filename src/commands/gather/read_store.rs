@@ -68,6 +68,9 @@ pub(crate) fn read_store(
     drop(spinner);
 
     let reason = match answer {
+        Ok(Ok(store)) if is_disk_of_a_pod(access, &store) => {
+            "the directory on this machine has no file of the cluster; it is probably a volume of the pods".to_owned()
+        }
         Ok(Ok(mut store)) => {
             if let Some(reading) = reading {
                 mark_known_clusters(&mut store, access, &reading.context);
@@ -88,6 +91,12 @@ pub(crate) fn read_store(
             "fctl recovery check --only zookeeper",
         ),
     })
+}
+
+/// True if a cluster on Kubernetes names a local directory such as `/tmp`, which this machine has
+/// only by chance. Its files would all seem to be missing.
+fn is_disk_of_a_pod(access: &ClusterAccess, store: &StoreReading) -> bool {
+    access.is_storage_guessed() && store.place.cluster.fs.scheme == "file" && store.files.is_empty()
 }
 
 /// Marks the other directories below storageDir for which ZooKeeper knows a cluster with the same

@@ -90,6 +90,12 @@ impl StorageReading {
         }
     }
 
+    /// False on Kubernetes. There, a file without a pointer can belong to another cluster.
+    pub(crate) fn knows_unreferenced(&self) -> bool {
+        let reading = self.reading.as_ref();
+        reading.is_none_or(|reading| reading.live.kubernetes.is_none())
+    }
+
     /// True if a JobManager leads.
     pub(crate) fn has_leader(&self) -> bool {
         let reading = self.reading.as_ref();

@@ -178,6 +178,9 @@ fn summary(recovery: &StorageReading) -> String {
     };
 
     parts.push(counted(store.files.len(), "file"));
+    if !recovery.knows_unreferenced() {
+        return format!("{} in {}", parts.join(", "), store.place.cluster);
+    }
     parts.push(match count(FileState::Orphan) {
         0 => "0 unreferenced".to_owned(),
         orphans => {

@@ -164,11 +164,7 @@ fn read(
     let mut recovery = storage::gather_reachable(access, options, host)?;
     // Somebody who has only a kubeconfig seldom has access to the storage. The first line says that it
     // was not checked.
-    if access
-        .kubernetes
-        .as_ref()
-        .is_some_and(|own| own.is_storage_guessed)
-    {
+    if access.is_storage_guessed() {
         recovery.errors.clear();
     }
     restart::add_to_failed_jobs(access, &mut recovery, host);
@@ -181,10 +177,7 @@ fn read(
         None => {
             let store = recovery.store.as_ref();
             let well = verdict::well(reading, store.map(|_| recovery.check.takeover.as_slice()));
-            match store {
-                None if reading.live.kubernetes.is_some() => format!("{well}, storage not checked"),
-                _ => well,
-            }
+            well + unchecked_text(reading, store.is_some())
         }
     };
     Ok((recovery, well))
@@ -201,4 +194,13 @@ fn well_without_zookeeper(reading: &Reading, mode: HaMode) -> String {
         _ => "high availability does not use ZooKeeper: a failover was not checked",
     };
     format!("{address} responds, {jobs}, {failover}")
+}
+
+/// What was not checked of a cluster on Kubernetes, for example `, storage not checked`.
+fn unchecked_text(reading: &Reading, has_store: bool) -> &'static str {
+    match (&reading.live.kubernetes, &reading.live.rest) {
+        (Some(_), None) if !has_store && reading.cluster.has_leader() => ", REST API and storage not checked",
+        (Some(_), _) if !has_store => ", storage not checked",
+        _ => "",
+    }
 }
