@@ -429,3 +429,144 @@ fn unless_empty<'de, D: Deserializer<'de>, T: From<String>>(
     let text = Option::<String>::deserialize(deserializer)?;
     Ok(text.filter(|text| !text.is_empty()).map(T::from))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::{ChosenContext, Kubeconfig, KubeconfigFault, PemSource, SecretText, TokenSource};
+    use std::path::Path;
+
+    fn read(text: &str) -> Result<Kubeconfig, KubeconfigFault> {
+        Kubeconfig::read(text, Path::new("/home/a/config"))
+    }
+
+    /// A kubeconfig with one context. `user` has the fields of its user.
+    fn config_text(name: &str, user: &str) -> String {
+        format!(
+            "current-context: {name}\n\
+             contexts: [{{name: {name}, context: {{cluster: c, user: u, namespace: ''}}}}]\n\
+             clusters: [{{name: c, cluster: {{server: 'https://{name}', certificate-authority: ca.crt}}}}]\n\
+             users: [{{name: u, user: {{{user}}}}}]\n"
+        )
+    }
+
+    fn context(user: &str) -> ChosenContext {
+        read(&config_text("a", user)).unwrap().choose(None).unwrap()
+    }
+
+    #[test]
+    fn paths_count_from_the_file() {
+        let chosen =
+            context("client-certificate: /pki/a.crt, client-key: a.key, client-key-data: a2V5");
+        let authority = PemSource::File("/home/a/ca.crt".into());
+        assert_eq!(chosen.cluster.authority(), Ok(Some(authority)));
+        let key = PemSource::Inline(SecretText("key".to_owned()));
+        assert_eq!(
+            chosen.user.key_pair(),
+            Ok(Some((PemSource::File("/pki/a.crt".into()), key)))
+        );
+        assert_eq!(chosen.namespace, None);
+
+        for (command, expected) in [("aws", "aws"), ("bin/login", "/home/a/bin/login")] {
+            let user = context(&format!(
+                "exec: {{command: {command}, args: null, env: null}}"
+            ))
+            .user;
+            assert_eq!(user.exec.unwrap().command, Path::new(expected));
+        }
+    }
+
+    #[test]
+    fn the_first_file_wins() {
+        let merged = || {
+            let mut config = read("").unwrap();
+            config.merge(read(&config_text("a", "")).unwrap());
+            config.merge(read(&config_text("b", "")).unwrap());
+            config
+        };
+        assert_eq!(merged().choose(None).unwrap().name.as_deref(), Some("a"));
+        assert_eq!(
+            merged()
+                .choose(Some("b"))
+                .unwrap()
+                .cluster
+                .server
+                .unwrap()
+                .0,
+            "https://a"
+        );
+
+        let (name, known) = ("x".to_owned(), vec!["a".to_owned(), "b".to_owned()]);
+        let fault = merged().choose(Some("x")).unwrap_err();
+        assert_eq!(fault, KubeconfigFault::UnknownContext { name, known });
+    }
+
+    #[test]
+    fn empty_files_and_json_are_read() {
+        let json = "\u{feff}{\n\t\"current-context\": \"\",\n\t\"contexts\": null\n}";
+        for text in [
+            "",
+            "# nothing\n",
+            "contexts: null\nusers: []\npreferences: {}\n",
+            json,
+        ] {
+            let fault = read(text).unwrap().choose(None).unwrap_err();
+            assert_eq!(
+                fault,
+                KubeconfigFault::NoCurrentContext { known: Vec::new() }
+            );
+        }
+    }
+
+    #[test]
+    fn a_command_runs_only_without_another_login() {
+        let source = |user: &str| {
+            context(&format!("exec: {{command: a}}, {user}"))
+                .user
+                .token_source()
+        };
+        assert!(matches!(source("token: ''"), Ok(TokenSource::Exec(_))));
+        assert!(matches!(source("token: 123"), Ok(TokenSource::Token(_))));
+        assert!(matches!(
+            source("token: a, tokenFile: b"),
+            Ok(TokenSource::File(_))
+        ));
+        assert!(matches!(
+            source("client-certificate: a, client-key: b"),
+            Ok(TokenSource::None)
+        ));
+        assert!(matches!(
+            source("client-key: b"),
+            Err(KubeconfigFault::HalfOfKeyPair)
+        ));
+    }
+
+    #[test]
+    fn oidc_is_the_only_auth_provider() {
+        let source = |fields: &str| {
+            context(&format!("auth-provider: {{{fields}}}"))
+                .user
+                .token_source()
+        };
+        assert!(matches!(
+            source("name: oidc, config: {id-token: a}"),
+            Ok(TokenSource::Oidc(_))
+        ));
+        assert!(matches!(
+            source("name: oidc"),
+            Err(KubeconfigFault::NoOidcToken)
+        ));
+        assert!(matches!(
+            source("name: gcp"),
+            Err(KubeconfigFault::UnsupportedProvider { .. })
+        ));
+    }
+
+    #[test]
+    fn secrets_are_not_shown() {
+        let user = "token: s3cret, exec: {args: [s3cret], env: [{name: A, value: s3cret}]}";
+        assert!(!format!("{:?}", context(user)).contains("s3cret"));
+
+        let fault = read("kind: Config\nusers: s3cret\n").unwrap_err();
+        assert_eq!(fault, KubeconfigFault::Malformed { line: Some(2) });
+    }
+}

@@ -139,6 +139,11 @@ impl Client {
         })
     }
 
+    /// True if the JobManager is in a network that this machine cannot reach.
+    pub(crate) const fn has_tunnel(&self) -> bool {
+        matches!(self.proxy, Some((_, RestProxy::Tunnel(..))))
+    }
+
     /// The status and the body of the answer to a request. If the status is an error and its body
     /// cannot be read, the body is empty.
     ///

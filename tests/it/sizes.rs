@@ -31,6 +31,8 @@ fn the_page_states_every_limit() {
         ("a line of", limits::MAX_LINE_BYTES),
         ("a history", limits::MAX_HISTORY_BYTES),
         ("an HTTP answer", limits::MAX_ANSWER_BYTES),
+        ("a list of a Kubernetes", limits::MAX_API_ANSWER_BYTES),
+        ("the output of a kube", limits::MAX_LOGIN_OUTPUT_BYTES),
         ("the znodes", limits::MAX_ZNODE_BYTES),
         ("a file below", limits::MAX_STORED_FILE_BYTES),
         ("a job result", limits::MAX_RESULT_BYTES),

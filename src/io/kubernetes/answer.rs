@@ -100,13 +100,13 @@ impl ApiAnswer {
     /// What an error other than 401 means.
     pub(super) fn failure(&self, call: &ApiCall<'_>, address: &str) -> ApiFailure {
         let message = self.status_message();
+        // The server answers in plain text if it does not know the whole API group.
+        let is_kind_unknown = self.body.trim_ascii() == b"404 page not found"
+            || (message.is_some() && call.verb == ApiVerb::List);
+
         let (kind, help) = match (self.status.as_u16(), &message) {
             (403, Some(message)) => return forbidden(call, message),
-            // The server answers in plain text if it does not know the API group.
-            (404, _)
-                if call.resource.is_custom()
-                    && (message.is_none() || call.verb == ApiVerb::List) =>
-            {
+            (404, _) if call.resource.is_custom() && is_kind_unknown => {
                 let kind = call.resource.kind();
                 return ApiFailure::new(
                     ApiFailureKind::NotFound,
@@ -206,8 +206,11 @@ fn role_command(call: &ApiCall<'_>, user: &str) -> String {
         Some(account) => format!("--serviceaccount={}", quoted(account)),
         None => format!("--user={}", quoted(user)),
     };
+
+    // The role may exist for another user. The binding must be created then, too, with a new name.
+    let user_name = user.replace(|c: char| !c.is_ascii_alphanumeric(), "-");
     format!(
-        "kubectl create {role} {name}{scope} --verb={verbs} --resource={resource}{group} && \
-         kubectl create {role}binding {name}{scope} --{role}={name} {subject}"
+        "kubectl create {role} {name}{scope} --verb={verbs} --resource={resource}{group}; \
+         kubectl create {role}binding {name}-{user_name}{scope} --{role}={name} {subject}"
     )
 }

@@ -98,7 +98,13 @@ impl PodProxy {
         let is_error = !answer.status.is_success();
         match is_error.then(|| answer.status_message()).flatten() {
             None => Ok(answer),
-            Some(_) if matches!(answer.status.as_u16(), 403 | 404) => {
+            Some(_) if answer.status == StatusCode::FORBIDDEN => {
+                let mut failure = answer.failure(&call, self.api.address());
+                let command = self.port_forward_text();
+                failure.help.text = format!("run `{command}` instead, or {}", failure.help.text);
+                Err(failure)
+            }
+            Some(_) if answer.status == StatusCode::NOT_FOUND => {
                 Err(answer.failure(&call, self.api.address()))
             }
             Some(message) => {
@@ -122,20 +128,18 @@ impl PodProxy {
         Ok(())
     }
 
+    /// For example `kubectl port-forward -n flink pod/a 8081`.
+    fn port_forward_text(&self) -> String {
+        let (namespace, pod, port) = (&self.namespace, &self.pod, self.port);
+        format!("kubectl port-forward -n {namespace} pod/{pod} {port}")
+    }
+
     fn failure(&self, kind: ApiFailureKind, reason: &str) -> ApiFailure {
-        let Self {
-            namespace,
-            pod,
-            port,
-            ..
-        } = self;
+        let (pod, port) = (&self.pod, self.port);
         ApiFailure::new(
             kind,
             format!("cannot read port {port} of the pod {pod} through the API server: {reason}"),
-            Advice::run(
-                "to reach the port in another way",
-                format!("kubectl port-forward -n {namespace} pod/{pod} {port}"),
-            ),
+            Advice::run("to reach the port in another way", self.port_forward_text()),
         )
     }
 }

@@ -2,8 +2,8 @@
 
 use super::discover::FoundContext;
 use super::endpoint::{Endpoint, read_pem};
-use super::exec::{LoginCommand, Terminal};
 use super::failure::{ApiFailure, kubeconfig_error};
+use super::login_command::{LoginCommand, Terminal};
 use crate::config::kubeconfig::{PemSource, SecretText, TokenSource};
 use crate::config::secrets::HIDDEN;
 use crate::error::Error;

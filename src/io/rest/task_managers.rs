@@ -46,7 +46,8 @@ pub(super) async fn find_silent(
     let task_managers = listed_task_managers(&answer.unwrap_or_default());
 
     // With TLS, each connection without a handshake would be an error in the TaskManager's log.
-    let refusing = if options.has_internal_tls {
+    // Outside of a Kubernetes cluster, the address of a pod can belong to another machine.
+    let refusing = if options.has_internal_tls || client.has_tunnel() {
         Vec::new()
     } else {
         find_refusing(&task_managers).await
