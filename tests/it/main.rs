@@ -31,6 +31,7 @@ mod hidden_values;
 mod history;
 mod hostile;
 mod house;
+mod kubernetes;
 mod latest;
 mod layouts;
 mod leader;
