@@ -206,9 +206,9 @@ pub(crate) fn well(reading: &Reading, takeover: Option<&[Forecast]>) -> String {
     if let Some(kubernetes) = live
         .kubernetes
         .as_ref()
-        .filter(|own| own.is_suspended() && !cluster.has_leader())
+        .filter(|own| own.is_stopped() && !cluster.has_leader())
     {
-        return suspended_text(kubernetes, cluster);
+        return stopped_text(kubernetes, cluster);
     }
 
     let owner = cluster.component("dispatcher").and_then(|c| c.owner);
@@ -240,7 +240,7 @@ pub(crate) fn well(reading: &Reading, takeover: Option<&[Forecast]>) -> String {
 }
 
 /// For example `the operator has suspended flink/orders, and its HA data has checkpoint 12`.
-fn suspended_text(kubernetes: &KubernetesReading, cluster: &Cluster) -> String {
+fn stopped_text(kubernetes: &KubernetesReading, cluster: &Cluster) -> String {
     let latest = cluster
         .jobs
         .iter()
@@ -252,10 +252,11 @@ fn suspended_text(kubernetes: &KubernetesReading, cluster: &Cluster) -> String {
         (None, Some(_)) => "its status names a savepoint".to_owned(),
         (None, None) => "it has neither HA data nor a savepoint".to_owned(),
     };
-    format!(
-        "the operator has suspended {}, and {state}",
-        cluster.namespace
-    )
+    let name = &cluster.namespace;
+    if deployment.is_some_and(|own| own.is_suspended) {
+        return format!("the operator has suspended {name}, and {state}");
+    }
+    format!("the job of {name} has finished, and {state}")
 }
 
 /// For example `2 of 3 jobs run`. Jobs that have ended do not count.

@@ -40,9 +40,7 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
         return;
     };
     let deployment = reading.deployment.as_ref();
-    // The operator keeps an error for a while after its cause is gone.
-    let stopped = deployment.filter(|own| own.job_state.as_deref() != Some("RUNNING"));
-    let Some((deployment, error)) = stopped.and_then(|own| Some((own, own.error.as_deref()?)))
+    let Some((deployment, error)) = deployment.and_then(|own| Some((own, own.current_error()?)))
     else {
         return;
     };
@@ -96,7 +94,7 @@ fn explain(
             start_again(),
         ));
     }
-    if !error.contains("HA metadata") {
+    if !deployment.misses_ha_data() {
         return None;
     }
 
@@ -105,7 +103,7 @@ fn explain(
         return Some(explain_unseen_data(subject, reading));
     }
 
-    let has_finished = deployment.job_state.as_deref() == Some("FINISHED");
+    let has_finished = deployment.has_finished();
     let message = match &deployment.savepoint {
         Some(path) if has_finished || error.contains("Rollback") => Message::new(
             "stopping the job with a savepoint has removed its HA data",

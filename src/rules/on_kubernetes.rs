@@ -4,6 +4,7 @@
 use super::live::{LiveFindings, LiveSubject, names_text};
 use super::nearest::nearest;
 use crate::advice::Advice;
+use crate::cluster::kubernetes::deployment::OperatorDeployment;
 use crate::cluster::kubernetes::lease::{LeaseRecord, LeaseState};
 use crate::cluster::kubernetes::pod::JOB_MANAGER_SELECTOR;
 use crate::cluster::kubernetes::reading::KubernetesReading;
@@ -35,8 +36,13 @@ pub(super) fn report_absent(
     reading: &KubernetesReading,
     findings: &mut LiveFindings<'_>,
 ) {
-    // The operator removes the HA data when it stops a job with a savepoint.
-    if !subject.is_absent() || reading.is_suspended() {
+    // A job that ends or is stopped with a savepoint has no HA data. If the operator misses it, KB003
+    // says why.
+    let is_missed = reading
+        .deployment
+        .as_ref()
+        .is_some_and(OperatorDeployment::misses_ha_data);
+    if !subject.is_absent() || reading.is_stopped() || is_missed {
         return;
     }
 
@@ -45,7 +51,9 @@ pub(super) fn report_absent(
     let exists = reading.deployment.is_some() || !reading.configured_by.is_empty();
     let similar = nearest(id, reading.other_clusters.iter().map(String::as_str));
 
-    let (effect, help) = if exists && !reading.is_elected_by_kubernetes() {
+    // A FlinkDeployment alone does not show it: the operator may add options of its own.
+    let is_off = !reading.configured_by.is_empty() && !reading.is_elected_by_kubernetes();
+    let (effect, help) = if is_off {
         (
             "its configuration does not let Kubernetes elect the leader, so Kubernetes has nothing to restore jobs from",
             "set high-availability.type: kubernetes and high-availability.storageDir; if the cluster uses ZooKeeper, name its configuration with --conf".into(),
@@ -95,7 +103,7 @@ pub(super) fn report_no_leader(
 
     if lease.state != LeaseState::Expired {
         report_missing_addresses(subject, reading, record, findings);
-    } else if !reading.is_suspended() {
+    } else if !reading.is_stopped() {
         let (message, help) = expired_message(subject, reading, record);
         findings.at(Severity::Error, &path, message, help);
     }
@@ -192,7 +200,7 @@ fn report_missing_addresses(
     let message = Message::new(
         "a JobManager holds the lease, but its address is missing",
         format!(
-            "TaskManagers and clients do not find {}",
+            "TaskManagers and clients do not find the leader of {}",
             names_text(&missing)
         ),
     );

@@ -67,6 +67,24 @@ impl OperatorDeployment {
         }
     }
 
+    /// The error, if the job does not run. The operator keeps an error for a while after its cause is
+    /// gone.
+    pub fn current_error(&self) -> Option<&str> {
+        self.error
+            .as_deref()
+            .filter(|_| self.job_state.as_deref() != Some("RUNNING"))
+    }
+
+    /// True if the operator says that it misses the HA data.
+    pub fn misses_ha_data(&self) -> bool {
+        self.current_error()
+            .is_some_and(|error| error.contains("HA metadata") || error.contains(LAST_STATE_PATH))
+    }
+
+    pub fn has_finished(&self) -> bool {
+        self.job_state.as_deref() == Some("FINISHED")
+    }
+
     pub fn version(&self) -> Option<Version> {
         Version::of_release(&self.flink_version.trim_start_matches('v').replace('_', "."))
     }

@@ -40,7 +40,10 @@ const S3_PATH_STYLE: [&str; 2] = ["s3.path-style-access", "s3.path.style.access"
 /// True for an option that fctl takes from a cluster.
 pub(super) fn is_taken(key: &str) -> bool {
     let is_zookeepers = key.starts_with("high-availability.zookeeper.");
-    let is_for_s3 = key == S3_ENDPOINT || [S3_ACCESS_KEY, S3_SECRET_KEY, S3_PATH_STYLE].as_flattened().contains(&key);
+    let is_for_s3 = key == S3_ENDPOINT
+        || [S3_ACCESS_KEY, S3_SECRET_KEY, S3_PATH_STYLE]
+            .as_flattened()
+            .contains(&key);
     is_for_s3 || (!is_zookeepers && TAKEN.iter().any(|start| key.starts_with(start)))
 }
 
@@ -66,7 +69,11 @@ pub(super) fn of_config_map(map: &ConfigMap) -> Option<ClusterOptions> {
 /// Takes the address of an S3 server out of options that have no credentials for it. Otherwise those
 /// of the user would go to a server that somebody else has named.
 pub fn take_foreign_endpoint(options: &mut ClusterOptions) -> Option<(String, String)> {
-    let is_set = |key: &&str| options.get(*key).is_some_and(|value| !value.trim().is_empty());
+    let is_set = |key: &&str| {
+        options
+            .get(*key)
+            .is_some_and(|value| !value.trim().is_empty())
+    };
     if S3_ACCESS_KEY.iter().any(is_set) && S3_SECRET_KEY.iter().any(is_set) {
         return None;
     }

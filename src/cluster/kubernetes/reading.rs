@@ -130,9 +130,10 @@ impl KubernetesReading {
             || self.options.contains_key("$internal.pipeline.job-id")
     }
 
-    /// True if the operator has stopped the job on purpose.
-    pub fn is_suspended(&self) -> bool {
-        self.deployment.as_ref().is_some_and(|own| own.is_suspended)
+    /// True if no JobManager has to run, because the job is suspended or has finished.
+    pub fn is_stopped(&self) -> bool {
+        let deployment = self.deployment.as_ref();
+        deployment.is_some_and(|own| own.is_suspended || own.has_finished())
     }
 
     /// True if the cluster has the kind of ConfigMap for its configuration that the operator makes.

@@ -120,7 +120,9 @@ impl ClusterAccess {
     /// True if only the cluster on Kubernetes says where its HA storage is. This machine may have no
     /// access to it.
     pub(crate) fn is_storage_guessed(&self) -> bool {
-        self.kubernetes.as_ref().is_some_and(|own| own.is_storage_guessed)
+        self.kubernetes
+            .as_ref()
+            .is_some_and(|own| own.is_storage_guessed)
     }
 
     /// The kind of high availability, if fctl can read neither ZooKeeper nor Kubernetes for it.

@@ -97,7 +97,7 @@ impl ClusterArguments {
         let mut command = command.to_owned();
         if self.is_recording {
             // Nothing can be moved in a recorded cluster, and no further file can be read.
-            command = command.replace(" --deep", "");
+            command = command.replace(" --deep", "").replace(" --watch", "");
             command = command.replace("leader switchover", "leader switchover --dry-run");
         }
         command += &self.text;

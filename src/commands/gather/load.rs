@@ -106,14 +106,8 @@ impl ClusterAccess {
 
         let is_named = args.kubernetes.is_given() || request.is_about_all_namespaces;
         if is_named || is_last_resort || find::is_configured(request, context, host) {
-            let mut found = find::at_api_server(request, context, host);
-            if let Err(error) = &mut found
-                && let Some(advice) = error.advice_mut().filter(|_| !is_named && is_last_resort)
-            {
-                let hint = "fctl asked Kubernetes because it found no Flink configuration (--conf names one)";
-                advice.text = format!("{hint}; {}", advice.text);
-            }
-            self.kubernetes = Some(found?);
+            let is_unasked = !is_named && is_last_resort;
+            self.kubernetes = Some(find::at_api_server(request, is_unasked, context, host)?);
         }
         Ok(())
     }

@@ -249,7 +249,11 @@ fn summary(recovery: &StorageReading) -> String {
     };
     let bytes = store.files.iter().map(|file| file.size).sum();
     let orphans = recovery.check.orphans(store).count();
-    let unreferenced = if recovery.knows_unreferenced() { format!(", {orphans} unreferenced,") } else { String::new() };
+    let unreferenced = if recovery.knows_unreferenced() {
+        format!(", {orphans} unreferenced,")
+    } else {
+        String::new()
+    };
     format!(
         "{} ({}){unreferenced} in {}",
         counted(store.files.len(), "file"),

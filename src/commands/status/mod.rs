@@ -199,7 +199,9 @@ fn well_without_zookeeper(reading: &Reading, mode: HaMode) -> String {
 /// What was not checked of a cluster on Kubernetes, for example `, storage not checked`.
 fn unchecked_text(reading: &Reading, has_store: bool) -> &'static str {
     match (&reading.live.kubernetes, &reading.live.rest) {
-        (Some(_), None) if !has_store && reading.cluster.has_leader() => ", REST API and storage not checked",
+        (Some(_), None) if !has_store && reading.cluster.has_leader() => {
+            ", REST API and storage not checked"
+        }
         (Some(_), _) if !has_store => ", storage not checked",
         _ => "",
     }

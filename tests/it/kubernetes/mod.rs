@@ -1,4 +1,7 @@
 //! Flink on Kubernetes, against an imitation of the API server.
 
 mod client;
+mod finding;
+mod scene;
 pub(crate) mod server;
+mod states;

@@ -46,7 +46,8 @@ impl Scene {
 
     /// Removes the objects that have a key with this beginning in their data.
     pub(crate) fn without_map(mut self, key_start: &str) -> Self {
-        self.objects.retain(|map| find_key(map, key_start).is_none());
+        self.objects
+            .retain(|map| find_key(map, key_start).is_none());
         self
     }
 
@@ -77,7 +78,8 @@ impl Scene {
         std::fs::write(&path, list.to_string()).expect("it is written");
         let time = UNIX_EPOCH + Duration::from_millis(self.at_ms.unsigned_abs());
         let file = std::fs::File::options().write(true).open(&path);
-        file.and_then(|file| file.set_modified(time)).expect("the time is set");
+        file.and_then(|file| file.set_modified(time))
+            .expect("the time is set");
 
         let all = args.iter().chain(&["--from", "objects.json"]);
         let run = fctl(all).dir(dir.path()).run();

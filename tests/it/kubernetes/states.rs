@@ -12,7 +12,8 @@ const WITH_HA: &str = "kubernetes.cluster-id: orders\nhigh-availability.type: ku
 
 /// Compares what `fctl status` prints for each scene with an expected file.
 fn check(file: &str, scenes: &[(&str, Scene)], more: &str) {
-    let text = |(title, scene): &(&str, Scene)| format!("# {title}\n{}\n", scene.transcript(&["status"]));
+    let text =
+        |(title, scene): &(&str, Scene)| format!("# {title}\n{}\n", scene.transcript(&["status"]));
     let all: String = scenes.iter().map(text).collect();
     expect_file![root().join("tests/it/expected/kubernetes").join(file)].assert_eq(&(all + more));
 }
@@ -20,7 +21,10 @@ fn check(file: &str, scenes: &[(&str, Scene)], more: &str) {
 /// A FlinkDeployment whose job does not run, with an error as the operator writes it.
 fn failed(flink_version: &str, message: &str, job_status: Value) -> Value {
     let error = json!({"type": "org.apache.flink.kubernetes.operator.exception.RecoveryFailureException", "message": message});
-    deployment(flink_version, json!({"error": error.to_string(), "jobStatus": job_status}))
+    deployment(
+        flink_version,
+        json!({"error": error.to_string(), "jobStatus": job_status}),
+    )
 }
 
 fn remove_key(map: &mut Value, key: &str) {
@@ -30,7 +34,12 @@ fn remove_key(map: &mut Value, key: &str) {
 #[test]
 fn every_layout_is_read() {
     let versions = ["1.12.5", "1.14.6", "1.18.1", "1.20.5", "2.3.0"];
-    let text = |version| format!("# {version}\n{}\n", Scene::of(version).transcript(&["leader", "status", "-v"]));
+    let text = |version| {
+        format!(
+            "# {version}\n{}\n",
+            Scene::of(version).transcript(&["leader", "status", "-v"])
+        )
+    };
     let path = root().join("tests/it/expected/kubernetes/layouts.txt");
     expect_file![path].assert_eq(&versions.map(text).concat());
 }
@@ -48,29 +57,97 @@ fn what_people_report() {
     let scenes = [
         ("the lease is not renewed in time", healthy().later(11)),
         ("renew deadline reached", healthy().later(40)),
-        ("the same in the status of the operator", healthy().later(40).with(failed("v1_20", "renew deadline reached", waiting()))),
-        ("Flink 1.18 has lost its lease", Scene::of("1.18.1").later(600).with(deployment("v1_18", json!({})))),
-        ("the same without the version", Scene::of("1.18.1").later(600)),
-        ("the address is gone", healthy().change("org.apache.flink.k8s.leader.dispatcher", |map, key| {
-            remove_key(map, key);
-            let lease = &mut map["metadata"]["annotations"][LEASE_ANNOTATION];
-            *lease = lease.as_str().expect("a lease").replace("\"acquireTime\":\"20", "\"acquireTime\":\"19").into();
-        })),
-        ("nothing restores", gone().with(configuration("flink-config", "flink", WITH_HA))),
-        ("high availability is off", gone().with(configuration("flink-config", "flink", "kubernetes.cluster-id: orders\n"))),
-        ("a rollback is refused", gone().with(failed("v1_20", rollback, stopped))),
-        ("the pointers were deleted", gone().with(failed("v1_20", NO_METADATA, waiting()))),
-        ("the same from operator 1.13 on", gone().with(failed("v1_20", &newer_text, waiting()))),
-        ("the savepoint path of a last-state start", gone().with(failed("v1_20", last_state, waiting()))),
-        ("two deployments share a cluster-id", healthy().with(configuration("orders", "orders", WITH_HA)).with(configuration("billing", "billing", WITH_HA))),
-        ("a batch job has finished", gone().with(failed("v1_20", NO_METADATA, json!({"state": "FINISHED"})))),
-        ("last-state upgrades on Flink 2", Scene::of("2.3.0").later(60).with(failed("v2_0", NO_METADATA, waiting()))),
-        ("ConfigMaps of a deleted cluster", healthy().later(3 * 24 * 3600)),
+        (
+            "the same in the status of the operator",
+            healthy()
+                .later(40)
+                .with(failed("v1_20", "renew deadline reached", waiting())),
+        ),
+        (
+            "Flink 1.18 has lost its lease",
+            Scene::of("1.18.1")
+                .later(600)
+                .with(deployment("v1_18", json!({}))),
+        ),
+        (
+            "the same without the version",
+            Scene::of("1.18.1").later(600),
+        ),
+        (
+            "the address is gone",
+            healthy().change("org.apache.flink.k8s.leader.dispatcher", |map, key| {
+                remove_key(map, key);
+                let lease = &mut map["metadata"]["annotations"][LEASE_ANNOTATION];
+                *lease = lease
+                    .as_str()
+                    .expect("a lease")
+                    .replace("\"acquireTime\":\"20", "\"acquireTime\":\"19")
+                    .into();
+            }),
+        ),
+        (
+            "nothing restores",
+            gone().with(configuration("flink-config", "flink", WITH_HA)),
+        ),
+        (
+            "high availability is off",
+            gone().with(configuration(
+                "flink-config",
+                "flink",
+                "kubernetes.cluster-id: orders\n",
+            )),
+        ),
+        (
+            "a rollback is refused",
+            gone().with(failed("v1_20", rollback, stopped)),
+        ),
+        (
+            "the pointers were deleted",
+            gone().with(failed("v1_20", NO_METADATA, waiting())),
+        ),
+        (
+            "the same from operator 1.13 on",
+            gone().with(failed("v1_20", &newer_text, waiting())),
+        ),
+        (
+            "the savepoint path of a last-state start",
+            gone().with(failed("v1_20", last_state, waiting())),
+        ),
+        (
+            "two deployments share a cluster-id",
+            healthy()
+                .with(configuration("orders", "orders", WITH_HA))
+                .with(configuration("billing", "billing", WITH_HA)),
+        ),
+        (
+            "a batch job has finished",
+            gone().with(failed("v1_20", NO_METADATA, json!({"state": "FINISHED"}))),
+        ),
+        (
+            "last-state upgrades on Flink 2",
+            Scene::of("2.3.0")
+                .later(60)
+                .with(failed("v2_0", NO_METADATA, waiting())),
+        ),
+        (
+            "ConfigMaps of a deleted cluster",
+            healthy().later(3 * 24 * 3600),
+        ),
     ];
 
     // These need the answers of the leader.
-    let recorded = ["KB005-job-runs-twice", "KB010-older-checkpoint-restored", "KB008-old-application-result"];
-    let replay = |rule| transcript(&["status", "--from", &format!("fixtures/rules/{rule}/bad.snapshot")]);
+    let recorded = [
+        "KB005-job-runs-twice",
+        "KB010-older-checkpoint-restored",
+        "KB008-old-application-result",
+    ];
+    let replay = |rule| {
+        transcript(&[
+            "status",
+            "--from",
+            &format!("fixtures/rules/{rule}/bad.snapshot"),
+        ])
+    };
     check("reported.txt", &scenes, &recorded.map(replay).concat());
 }
 
@@ -80,7 +157,9 @@ fn damaged_config_maps() {
     let no_object = base64::encode(b"no Java object");
     let set_lease = |text: Option<&'static str>| {
         let annotations = text.map_or(json!({}), |text| json!({LEASE_ANNOTATION: text}));
-        new().change("jobGraph-", move |map, _| map["metadata"]["annotations"] = annotations.clone())
+        new().change("jobGraph-", move |map, _| {
+            map["metadata"]["annotations"] = annotations.clone()
+        })
     };
     let three_decimals = r#"{"holderIdentity":"a","leaseDuration":15,"acquireTime":"2026-12-26T02:08:16.200Z","renewTime":"2026-12-26T02:08:21.569Z"}"#;
     let mut two_layouts = new();
@@ -93,14 +172,32 @@ fn damaged_config_maps() {
     let scenes = [
         ("no lease", set_lease(None)),
         ("a lease that is not JSON", set_lease(Some("{"))),
-        ("a lease with three decimals", set_lease(Some(three_decimals))),
-        ("a checkpoint pointer is no Java object", new().set("checkpointID-", &no_object)),
-        ("a checkpoint pointer is not Base64", new().set("checkpointID-", "not base64!")),
-        ("a job graph pointer is no Java object", new().set("jobGraph-", &no_object)),
+        (
+            "a lease with three decimals",
+            set_lease(Some(three_decimals)),
+        ),
+        (
+            "a checkpoint pointer is no Java object",
+            new().set("checkpointID-", &no_object),
+        ),
+        (
+            "a checkpoint pointer is not Base64",
+            new().set("checkpointID-", "not base64!"),
+        ),
+        (
+            "a job graph pointer is no Java object",
+            new().set("jobGraph-", &no_object),
+        ),
         ("the same in Flink 1.14", old().set("jobGraph-", &no_object)),
         ("the counter is no number", new().set("counter", "x")),
-        ("the ConfigMap of the job is gone", new().without_map("counter")),
-        ("the ConfigMap of the leader is gone", new().without_map("jobGraph-")),
+        (
+            "the ConfigMap of the job is gone",
+            new().without_map("counter"),
+        ),
+        (
+            "the ConfigMap of the leader is gone",
+            new().without_map("jobGraph-"),
+        ),
         ("two layouts", two_layouts),
     ];
     check("damaged.txt", &scenes, "");
@@ -114,10 +211,24 @@ fn what_is_normal_with_the_operator() {
     let healthy = || Scene::of("1.20.5");
 
     let scenes = [
-        ("the job graph was deleted", healthy().change("jobGraph-", remove_key).with(deployment("v1_20", json!({})))),
-        ("suspended with its last state", healthy().later(86_400).with(suspended.clone())),
-        ("suspended without HA data", healthy().without_maps().with(suspended)),
-        ("an error from before the job ran", healthy().with(old_error)),
+        (
+            "the job graph was deleted",
+            healthy()
+                .change("jobGraph-", remove_key)
+                .with(deployment("v1_20", json!({}))),
+        ),
+        (
+            "suspended with its last state",
+            healthy().later(86_400).with(suspended.clone()),
+        ),
+        (
+            "suspended without HA data",
+            healthy().without_maps().with(suspended),
+        ),
+        (
+            "an error from before the job ran",
+            healthy().with(old_error),
+        ),
     ];
     check("normal.txt", &scenes, "");
 }
@@ -125,10 +236,14 @@ fn what_is_normal_with_the_operator() {
 #[test]
 fn a_pointer_that_is_marked_for_deletion_is_absent() {
     let scene = Scene::of("1.20.5").change("checkpointID-", |map, key| {
-        let mut bytes = base64::decode(map["data"][key].as_str().expect("a pointer")).expect("Base64");
+        let mut bytes =
+            base64::decode(map["data"][key].as_str().expect("a pointer")).expect("Base64");
         bytes[206] = 1;
         map["data"][key] = base64::encode(&bytes).into();
     });
     let text = scene.transcript(&["leader", "status", "--format", "json"]);
-    assert!(text.contains(r#""checkpoints":{"count":1,"latest":null,"#), "{text}");
+    assert!(
+        text.contains(r#""checkpoints":{"count":1,"latest":null,"#),
+        "{text}"
+    );
 }

@@ -62,9 +62,11 @@ fn api_options(args: &LiveArgs, context: Option<&Context>) -> ApiOptions {
     }
 }
 
-/// Connects to the API server, finds the cluster, and adds its options to `context`.
+/// Connects to the API server, finds the cluster, and adds its options to `context`. `is_unasked`
+/// is true if the user may not mean Kubernetes at all.
 pub(crate) fn at_api_server(
     request: &ClusterRequest<'_>,
+    is_unasked: bool,
     context: &mut Context,
     host: &Host<'_>,
 ) -> Result<KubernetesAccess, Error> {
@@ -78,7 +80,15 @@ pub(crate) fn at_api_server(
             "leave out --namespace, --context, --kubeconfig and --rest",
         ));
     }
-    let api = ApiServer::open(&api_options(args, Some(context)), host.env)?;
+    let explain = |mut error: Error| {
+        if let Some(advice) = error.advice_mut().filter(|_| is_unasked) {
+            let reason =
+                "fctl asked Kubernetes because it found no Flink configuration (--conf names one)";
+            advice.text = format!("{reason}; {}", advice.text);
+        }
+        error
+    };
+    let api = ApiServer::open(&api_options(args, Some(context)), host.env).map_err(explain)?;
 
     // Flink does not use the namespace of the kubeconfig.
     let of_kubeconfig = api.namespace().filter(|_| context.from.is_empty());
@@ -96,8 +106,12 @@ pub(crate) fn at_api_server(
         };
         return Ok(KubernetesAccess::new(Some(api), name, None));
     }
-    let objects = source::list(&api, Some(&namespace), &Runtimes::new()?, args.timeout)?;
-    let name = choose(args, Some(&namespace), context, &objects)?;
+    let objects =
+        source::list(&api, Some(&namespace), &Runtimes::new()?, args.timeout).map_err(explain)?;
+    let name = match choose(args, Some(&namespace), context, &objects) {
+        Err(error) if objects.clusters().is_empty() => return Err(explain(error)),
+        chosen => chosen?,
+    };
     Ok(enter(Some(api), name, Arc::new(objects), args, context))
 }
 

@@ -239,7 +239,7 @@ fn lease_table(reading: &Reading, lease: &Lease, verbose: bool) -> Section {
     let mut row = vec![host, since, Some(lease.state.name().to_owned()), renewed];
     if verbose {
         header.push("holder");
-        row.push(record.map(|record| record.holder.clone()));
+        row.push(record.map(|record| short_id(&record.holder).to_owned()));
     }
     let cells = row
         .into_iter()
