@@ -259,7 +259,8 @@ fn wait_for_exit(
             .map_err(|error| format!("failed: {error}"))?
         {
             Some(status) => {
-                if is_complete || exited.get_or_insert_with(Instant::now).elapsed() > OUTPUT_GRACE {
+                let waited = exited.get_or_insert_with(Instant::now).elapsed();
+                if is_complete || waited > OUTPUT_GRACE {
                     return Ok(status);
                 }
             }
