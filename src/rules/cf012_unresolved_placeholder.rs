@@ -3,6 +3,7 @@
 use super::cf001_dropped_line::belongs_elsewhere;
 use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::FaultKind;
 use crate::config::{NoteKind, Span};
 use crate::report::Severity;
 use crate::words::counted;
@@ -17,7 +18,8 @@ pub(super) static RULE: Rule = Rule {
 Values and lines with placeholders of a template: `${NAME}`, `{{ name }}`, `{% if %}`, `%NAME%`, `<% name %>`. There is
 one finding for the whole file, at the first placeholder.
 
-Text of Flink's own examples that was never replaced is reported, too: `hdfs://namenode-host:port/flink`.
+Text of Flink's own examples that was never replaced is reported, too: `hdfs://namenode-host:port/flink`, and
+`com.job.ClassName` or `<job arguments>` among the arguments of a container.
 
 ## Why it matters
 Flink has no variables in its configuration. It uses the text as it is, for example as a host name or a directory.
@@ -46,7 +48,24 @@ fn is_sample(value: &str) -> bool {
     value.contains(":port/") || value.ends_with(":port") || value.contains("IP address")
 }
 
-fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+/// Reports text of Flink's examples in options, and in the arguments of containers.
+fn check_samples(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        let FaultKind::SampleArgument { text } = &fault.kind else {
+            continue;
+        };
+        let effect = if text.starts_with('<') {
+            "the job gets these words as an argument"
+        } else {
+            "the JobManager does not find this class, and exits"
+        };
+        let message = format!("`{text}` is still the text of Flink's example: {effect}");
+        findings
+            .at(Severity::Warning, fault.place, message)
+            .also(fault.other_places.iter().copied(), "the same text")
+            .help("name the class and the arguments of your job, and remove the words in `<>`");
+    }
+
     for entry in subject.written().filter(|e| is_sample(&e.text())) {
         let message = format!(
             "`{}` still has the text of an example as its value",
@@ -56,6 +75,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .value(Severity::Warning, entry, message)
             .help("write your own host and port; Flink uses this text as it is");
     }
+}
+
+fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    check_samples(subject, findings);
 
     // The Docker images replace variables in the options that they are given.
     if subject.target.is_part {

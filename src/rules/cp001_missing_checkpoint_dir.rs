@@ -41,8 +41,14 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     }
 
+    // A name of another Flink version also shows that the JobManager's memory was chosen.
+    let mut storage_names = options::CHECKPOINT_STORAGE.iter();
+    let wants_memory = storage_names.any(|name| {
+        let entry = subject.config.get(name);
+        entry.is_some_and(|entry| entry.text().eq_ignore_ascii_case("jobmanager"))
+    });
     let mut places = [options::CHECKPOINTS, options::CHECKPOINT_STORAGE].into_iter();
-    let has_place = places.any(|names| subject.set(names).is_some());
+    let has_place = wants_memory || places.any(|names| subject.set(names).is_some());
     let interval = subject.entry(checkpointing.interval.entry());
     let Some(entry) = interval.filter(|_| !has_place) else {
         return;

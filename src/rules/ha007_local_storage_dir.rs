@@ -24,7 +24,8 @@ for savepoints counts, too.
 
 In a FlinkDeployment, the volumes of its `podTemplate` decide. Files on a persistent volume claim, on NFS and the like
 outlive the pod. Files on the pod's own disk or in an `emptyDir` do not. The same is checked for the containers of other
-manifests and of compose files.
+manifests and of compose files. Each pod of a StatefulSet has its own volume from `volumeClaimTemplates`. A `hostPath` counts
+as shared if the pods are bound to one node, or if it leads to the files of a laptop (Docker Desktop, minikube).
 
 Without high availability, only the checkpoints count, and only in a FlinkDeployment, for containers, or if `workers`
 lists several hosts. The rule is silent with `--deployment local` and with `--assume-shared` (NFS).

@@ -11,8 +11,9 @@ pub(super) static RULE: Rule = Rule {
     summary: "The JobManager runs in a Kubernetes `Job` without `backoffLimit`: the sixth restart ends it for good",
     explain: "\
 ## What it checks
-Whether a Kubernetes `Job` that starts a JobManager has a `backoffLimit`. This is only an info if the file shows that the
-JobManager has neither high availability nor checkpoints: each restart then loses the state anyway.
+Whether a Kubernetes `Job` that starts a JobManager has a `backoffLimit`. This is a warning if the JobManager has high
+availability, in its own options or in the ConfigMap that it mounts. Otherwise it is an info: the first restart then loses the
+state anyway.
 
 ## Why it matters
 The default is 6. Kubernetes counts the restarts of the container for as long as its pod exists, also if months are
@@ -42,13 +43,13 @@ All. Compared with the job controller of Kubernetes (`pastBackoffLimitOnFailure`
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
-        let FaultKind::CountedRestarts { keeps_no_state } = fault.kind else {
+        let FaultKind::CountedRestarts { has_ha, .. } = fault.kind else {
             continue;
         };
-        let severity = if keeps_no_state {
-            Severity::Info
-        } else {
+        let severity = if has_ha {
             Severity::Warning
+        } else {
+            Severity::Info
         };
 
         let others = fault.other_places.iter().copied();

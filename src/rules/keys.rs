@@ -1,6 +1,7 @@
 //! What the rules about keys have in common.
 
 use super::subject::Subject;
+use crate::config::manifest::ConfigSource;
 use crate::config::value::{self, DurationGrammar};
 use crate::config::{Entry, Origin, Span};
 use crate::flink::catalogue::{KeyMeaning, Spec, Type, meaning_of_key};
@@ -80,6 +81,46 @@ pub(super) fn is_default(entry: &Entry, option: &str, version: Version) -> bool 
         _ => false,
     };
     is_same_amount || default.eq_ignore_ascii_case(text.trim())
+}
+
+/// True if Flink does what the entry says although it ignores the entry. `option` is the one that the entry
+/// should set.
+pub(super) fn is_in_effect_anyway(
+    subject: &Subject<'_>,
+    entry: &Entry,
+    option: &'static str,
+) -> bool {
+    if is_default(entry, option, subject.version()) {
+        return true;
+    }
+    if subject.found(option).is_some() {
+        return false;
+    }
+
+    let text = entry.text().trim().to_ascii_lowercase();
+    if options::CHECKPOINT_STORAGE.contains(&option) {
+        let has_directory = subject.set(options::CHECKPOINTS).is_some();
+        return text
+            == if has_directory {
+                "filesystem"
+            } else {
+                "jobmanager"
+            };
+    }
+
+    // `FLINK_PROPERTIES` only changes the image's own file, which has these sizes.
+    let image_size = match option {
+        "jobmanager.memory.process.size" => "1600m",
+        "taskmanager.memory.process.size" => "1728m",
+        _ => return false,
+    };
+    let processes = &subject.target.started.processes;
+    let has_image_file = subject.target.is_part
+        && !processes.is_empty()
+        && processes
+            .iter()
+            .all(|process| process.config_source == ConfigSource::Image);
+    has_image_file && value::parse_memory(&text) == value::parse_memory(image_size)
 }
 
 /// The severity of a finding that says that this option is not set.

@@ -1,6 +1,6 @@
 //! KY001 for keys that are similar to an option: how bad the mistake is, and what to write instead.
 
-use super::keys::{is_critical, is_default, rename};
+use super::keys::{is_critical, is_in_effect_anyway, rename};
 use super::nearest::nearest;
 use super::{Findings, Subject};
 use crate::config::{Entry, Span};
@@ -87,7 +87,7 @@ fn severity(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey) -> Severi
 
     // A wrong name does no harm if the value is the default.
     let is_costly = costs_jobs(&entry.key) || costs_jobs(similar.key);
-    if is_default(entry, similar.key, version) {
+    if is_in_effect_anyway(subject, entry, similar.key) {
         Severity::Info
     } else if is_costly {
         Severity::Error

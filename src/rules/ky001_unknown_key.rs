@@ -23,7 +23,8 @@ look like options of high availability, ZooKeeper and the restart strategy, othe
 
 Keys without a prefix of Flink are not reported if no option has a similar name, because jobs may read them. Keys with
 a prefix of Flink but without a similar option are reported together, in one finding. It is info if none of them looks
-like an option of high availability or restarts, because a plug-in or a fork of Flink may read them.
+like an option of high availability or restarts, because a plug-in or a fork of Flink may read them. Invented options
+with flags for the JVM, such as `taskmanager.jvm-options`, are a warning.
 `query.server.port` is not reported, because Flink's own Docker images write it.
 
 It is info, too, if nothing is lost: the right option has the same value, or the value is what Flink does anyway. On
@@ -146,6 +147,10 @@ fn report_without_similar(
     findings: &mut Findings<'_>,
     entries: Vec<&Entry>,
 ) {
+    let (with_flags, entries): (Vec<&Entry>, Vec<&Entry>) =
+        entries.into_iter().partition(|entry| has_jvm_flags(entry));
+    report_jvm_flags(findings, &with_flags);
+
     let (critical, others): (Vec<&Entry>, Vec<&Entry>) = entries
         .into_iter()
         .partition(|entry| is_critical(&entry.key));
@@ -157,6 +162,30 @@ fn report_without_similar(
     report_together(subject, findings, severity, &critical);
     // A plug-in or a fork of Flink may read these keys.
     report_together(subject, findings, Severity::Info, &others);
+}
+
+/// True for an invented option of a process with flags for its JVM: `taskmanager.jvm-options: -Xmx4g`.
+fn has_jvm_flags(entry: &Entry) -> bool {
+    let mut processes = ["jobmanager.", "taskmanager."].into_iter();
+    processes.any(|prefix| entry.key.starts_with(prefix))
+        && entry
+            .text()
+            .trim_start_matches(['"', '\''])
+            .starts_with("-X")
+}
+
+fn report_jvm_flags(findings: &mut Findings<'_>, entries: &[&Entry]) {
+    let Some((first, others)) = entries.split_first() else {
+        return;
+    };
+    let message = format!(
+        "Flink ignores `{}`: the JVM does not get these flags",
+        first.key
+    );
+    findings
+        .entry(Severity::Warning, first, message)
+        .also(others.iter().map(|entry| entry.key_span), "ignored, too")
+        .help("Flink calculates the heap from its memory options; other flags belong into `env.java.opts.jobmanager` or `env.java.opts.taskmanager`");
 }
 
 /// True for the first part of options, such as `rest`, if a list of YAML is below it: `- port: 8081`.

@@ -1,6 +1,6 @@
 //! KY003: an option that only other Flink versions have.
 
-use super::keys::{is_critical, is_default, plain, rename};
+use super::keys::{is_critical, is_default, is_in_effect_anyway, plain, rename};
 use super::old_files::find_old_option;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
@@ -77,7 +77,7 @@ fn elsewhere(
     let version = subject.version();
     let current_key = catalogue::key_in_version(&entry.key, version);
     let keeps_default = match current_key {
-        Some(key) => is_default(entry, key, version),
+        Some(key) => is_in_effect_anyway(subject, entry, key),
         None => is_default(entry, &entry.key, releases.last().unwrap_or(version)),
     };
     let severity = if entry.key.starts_with("mesos.") || keeps_default {

@@ -69,7 +69,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let Some(kind) = secret_kind(entry, version) else {
             continue;
         };
-        if is_placeholder(&text) || is_example_text(&text) {
+        if is_placeholder(&text) || is_example_text(&text) || is_stub(&entries, entry) {
             continue;
         }
 
@@ -200,6 +200,20 @@ fn is_of_local_store(entries: &EntriesByKey<'_>, entry: &Entry) -> bool {
         .strip_prefix("http://")
         .and_then(|rest| rest.split([':', '/']).next());
     host.is_some_and(|host| !host.contains('.') || is_loopback(host))
+}
+
+/// True for a secret key that is far too short for AWS, whose keys have 40 characters.
+fn is_stub(entries: &EntriesByKey<'_>, entry: &Entry) -> bool {
+    let is_secret_key = S3.iter().any(|prefix| {
+        let name = entry.key.strip_prefix(prefix);
+        matches!(name, Some("secret-key" | "secret.key"))
+    });
+    let mut endpoints = S3
+        .iter()
+        .filter_map(|prefix| entries.get(format!("{prefix}endpoint").as_str()));
+    is_secret_key
+        && entry.text().len() < 8
+        && endpoints.any(|endpoint| endpoint.text().contains(".amazonaws.com"))
 }
 
 /// The prefixes of S3 options in the different file systems.

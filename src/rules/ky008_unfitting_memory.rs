@@ -2,10 +2,11 @@
 
 use super::cf003_duplicate_key::whole_line;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker};
 use crate::config::{Config, Entry, Load, Origin, Span, value};
 use crate::flink::catalogue::{self, SetOption};
 use crate::flink::memory::{MemoryError, USUAL_HEAP, job_manager, task_manager};
-use crate::flink::target::Deployment;
+use crate::flink::target::{Deployment, FileRole};
 use crate::report::Severity;
 use crate::words::quoted;
 
@@ -19,7 +20,8 @@ pub(super) static RULE: Rule = Rule {
 The memory sizes of JobManager and TaskManager, calculated as the start scripts do it: whether the sizes that are set
 fit into the total, whether a JVM starts with the heap that is left, and whether there is a size from which the others
 follow. The last check is only made for a file with options for both processes, and not on YARN or Kubernetes, where a
-size may be given at each start. Without `masters` or `workers` beside the file, it is an info.
+size may be given at each start. Without `masters` or `workers` beside the file, it is an info. It is an error for a
+ConfigMap that replaces the file of Flink's image, if the manifests show all options of the process.
 
 If the process starts without one of the options, fctl names this option. Otherwise it names the total size that is
 needed at least.
@@ -110,6 +112,16 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
     let has_no_size =
         |problem: &Option<MemoryError>| matches!(problem, Some(MemoryError::NoTotalSize(_)));
+    let unsized_pods: Vec<Process> = [
+        (Process::JobManager, &job_manager),
+        (Process::TaskManager, &task_manager),
+    ]
+    .into_iter()
+    .filter(|(process, problem)| has_no_size(problem) && has_only_config_map(subject, *process))
+    .map(|(process, _)| process)
+    .collect();
+    report_unsized_pods(subject, findings, &unsized_pods);
+
     if has_no_size(&job_manager) && has_no_size(&task_manager) {
         let processes = [Process::JobManager, Process::TaskManager];
         report_no_size(subject, findings, &processes);
@@ -361,6 +373,56 @@ fn report_no_size(subject: &Subject<'_>, findings: &mut Findings<'_>, processes:
         .key(format!("{option}memory.process.size"))
         .rests_on_missing()
         .help(help);
+}
+
+/// True if pods start this process with an image of the Flink project, and can get a size only from this
+/// ConfigMap.
+fn has_only_config_map(subject: &Subject<'_>, process: Process) -> bool {
+    let is_job_manager = process == Process::JobManager;
+    let has_no_other_size = |started: &FlinkProcess| {
+        let mut arguments = started.properties.iter();
+        matches!(started.config_source, ConfigSource::ConfigMap(_))
+            && started.image_maker == ImageMaker::Flink
+            && started.shows_configuration()
+            && !started.is_prepared
+            && !arguments.any(|argument| {
+                argument.key.contains(".memory.") || argument.key.contains(".heap.")
+            })
+    };
+
+    let target = subject.target;
+    let mut processes = target.started.processes.iter();
+    !target.is_part
+        && target.deployment == Deployment::Kubernetes
+        && matches!(target.role, FileRole::Read)
+        && processes
+            .any(|started| started.is_job_manager() == is_job_manager && has_no_other_size(started))
+}
+
+/// Reports that the ConfigMap hides the sizes in the image's own file, and has none for these processes.
+fn report_unsized_pods(subject: &Subject<'_>, findings: &mut Findings<'_>, processes: &[Process]) {
+    let (Some(process), Some(entry)) = (processes.first(), subject.written().next()) else {
+        return;
+    };
+    let effect = match processes {
+        [only] => format!("the {} does not start", only.name()),
+        _ => "JobManager and TaskManager do not start".to_owned(),
+    };
+    let lines: Option<Vec<String>> = processes
+        .iter()
+        .map(|process| total_line(subject, *process))
+        .collect();
+
+    let message =
+        format!("this file replaces that of the image, and has no total memory size: {effect}");
+    findings
+        .entry(Severity::Error, entry, message)
+        .key(format!("{}memory.process.size", process.prefix()))
+        .rests_on_missing()
+        .help(lines.map_or_else(
+            || SET_TOTAL.to_owned(),
+            |lines| format!("add {}", lines.join(" and ")),
+        ));
 }
 
 /// True if files beside the configuration show that Flink's scripts start both processes with it. A

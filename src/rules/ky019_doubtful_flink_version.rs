@@ -54,10 +54,10 @@ and with the scripts of Flink 1.9.",
 
 /// Rules that are right for each Flink version, also for those that fctl does not know. All rules whose
 /// ids begin with `CF` are, too: the line reader never changed.
-const RIGHT_FOR_ALL: [&str; 22] = [
+const RIGHT_FOR_ALL: [&str; 23] = [
     "HA001", "HA003", "HA004", "HA005", "HA006", "HA007", "HA008", "HA009", "HA018", "HA024",
-    "HA025", "KY006", "KY009", "KY010", "KY012", "KY018", "KY019", "MA002", "MA003", "XF001",
-    "XF002", "XF003",
+    "HA025", "KY006", "KY009", "KY010", "KY012", "KY018", "KY019", "MA002", "MA003", "MA021",
+    "XF001", "XF002", "XF003",
 ];
 
 /// The values of `flinkVersion` that operators refuse although their CRDs allow them.

@@ -1,6 +1,7 @@
 //! Makes infos of findings that cost little where the configuration is used: in a cluster on one machine,
 //! and in an example whose placeholders were never filled in.
 
+use super::ky006_example_secrets::is_compose_file;
 use super::subject::Subject;
 use crate::config::manifest::FaultKind;
 use crate::config::masters::is_loopback;
@@ -15,6 +16,9 @@ const FOR_PRODUCTION: [&str; 5] = ["HA006", "HA009", "MA002", "MA007", "RS005"];
 
 /// The rule about directories that not every process can reach.
 const LOCAL_DIRECTORY: &str = "HA007";
+
+/// The rule that says that a manifest is still an example.
+const PLACEHOLDER: &str = "CF012";
 
 /// The rule about `FLINK_PROPERTIES` that nothing reads. Flink never sees these options, so mistakes in them
 /// have no effect.
@@ -49,7 +53,7 @@ pub(super) fn soften(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
         } else {
             is_on_one_machine && FOR_PRODUCTION.contains(&finding.rule)
         };
-        if is_sample || costs_little {
+        if is_sample && finding.rule != PLACEHOLDER || costs_little {
             finding.severity = Severity::Info;
         }
     }
@@ -59,7 +63,9 @@ pub(super) fn soften(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
 fn is_in_compose(subject: &Subject<'_>) -> bool {
     let started = &subject.target.started;
     let mut processes = started.processes.iter();
-    started.is_in_compose || processes.any(|process| process.service.is_some())
+    started.is_in_compose
+        || processes.any(|process| process.service.is_some())
+        || subject.is_embedded && is_compose_file(subject)
 }
 
 /// True if the only JobManager uses a ZooKeeper server on its own machine.

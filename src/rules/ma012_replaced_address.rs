@@ -1,6 +1,7 @@
 //! MA012: an argument of the JobManager replaces the address that the TaskManagers call.
 
 use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::FaultKind;
 use crate::report::Severity;
 use core::net::IpAddr;
 
@@ -15,6 +16,9 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 Whether the container of the JobManager has the argument of a host, such as `$(POD_IP)`, while high availability is off.
 The TaskManagers in the same manifest use the `jobmanager.rpc.address` of the ConfigMap.
+
+If a directory has several JobManagers or ConfigMaps with one name, this is a warning, and only if none of these ConfigMaps
+turns high availability on.
 
 ## Why it matters
 The argument replaces `jobmanager.rpc.address` for the JobManager only. The JobManager ignores messages that are sent to
@@ -36,6 +40,8 @@ All.",
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    check_alternatives(subject, findings);
+
     let processes = &subject.target.started.processes;
     let host = processes.iter().find_map(|process| process.host.as_ref());
     let sets_address = |key: &str| key == ADDRESS;
@@ -73,4 +79,22 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             "remove this argument{}: only high availability needs it",
             subject.target.started.other_file_text()
         ));
+}
+
+/// Reports one of several JobManagers that can mount this ConfigMap.
+fn check_alternatives(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        let FaultKind::PodAddressWithoutHa { file } = &fault.kind else {
+            continue;
+        };
+        let message = format!(
+            "the JobManager in {file} uses the address of its pod, but high availability is off: TaskManagers that call this address do not register"
+        );
+        findings
+            .at(Severity::Warning, fault.place, message)
+            .key(ADDRESS)
+            .help(format!(
+                "turn high availability on in this ConfigMap before you apply {file}"
+            ));
+    }
 }

@@ -190,6 +190,7 @@ mod xf006_ignored_properties;
 mod xf007_overwritten_address;
 mod xf008_no_log;
 mod xf009_missing_address;
+mod xf010_loopback_endpoint;
 mod yn001_attempts_cut;
 mod yn002_single_attempt;
 mod yn003_unforgotten_failures;
@@ -409,6 +410,7 @@ pub static RULES: &[&Rule] = &[
     &xf007_overwritten_address::RULE,
     &xf008_no_log::RULE,
     &xf009_missing_address::RULE,
+    &xf010_loopback_endpoint::RULE,
     &yn001_attempts_cut::RULE,
     &yn002_single_attempt::RULE,
     &yn003_unforgotten_failures::RULE,

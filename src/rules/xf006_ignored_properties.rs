@@ -19,6 +19,7 @@ pub(super) static RULE: Rule = Rule {
   script, which applies the variables.
 - Variables that should set an option, but that no script of these images reads: `FLINK_CONF_FILE`,
   `TASK_MANAGER_HEAP_SIZE`, or `taskmanager.numberOfTaskSlots` as a variable of its own.
+- `-Xmx` in `JAVA_OPTS`, which no script reads, or in `JVM_ARGS`, behind which the scripts add their own `-Xmx`.
 
 A variable that only repeats what the mounted file sets is not reported.
 
@@ -147,7 +148,17 @@ fn variable_message(fault: &FaultKind) -> Option<VariableMessage> {
                 format!("set `{option}` in FLINK_PROPERTIES")
             },
         ),
+        FaultKind::HeapInVariable { variable } => return Some(heap_message(variable)),
         _ => return None,
     };
     Some(VariableMessage { message, help })
+}
+
+fn heap_message(variable: &str) -> VariableMessage {
+    VariableMessage {
+        message: format!(
+            "`-Xmx` in {variable} has no effect: Flink calculates the heap from its memory options"
+        ),
+        help: "remove it, and size the process with `jobmanager.memory.process.size` or `taskmanager.memory.process.size`".to_owned(),
+    }
 }

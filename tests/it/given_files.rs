@@ -260,6 +260,7 @@ data:
   flink-conf.yaml: |
     jobmanager.rpc.address: boss
     taskmanager.numberOfTaskSlots: 4
+    taskmanager.memory.flink.size: 1280m
   log4j-console.properties: ''
 ---
 apiVersion: apps/v1

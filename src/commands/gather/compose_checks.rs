@@ -150,7 +150,10 @@ fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultKind) -> boo
         return false;
     };
 
-    let has_own_script = dockerfile.contains("ENTRYPOINT");
+    // A Dockerfile can repeat the entry point of its base, or copy another script to that place.
+    let others = dockerfile.replace("ENTRYPOINT [\"/docker-entrypoint.sh\"]", "");
+    let has_own_script = others.contains("ENTRYPOINT")
+        || others.len() < dockerfile.len() && others.contains("docker-entrypoint");
     let is_solved_in_image = match fault {
         FaultKind::SmallLimit { .. } => {
             !container.config_files.is_empty() || dockerfile.contains(".size")

@@ -63,6 +63,8 @@ pub(super) struct DescribedContainer {
     /// The file that names this image.
     pub(super) image_file: PathBuf,
     pub(super) process: Option<Arc<FlinkProcess>>,
+    /// True for a service whose `localhost` is the container itself.
+    pub(super) has_own_localhost: bool,
     /// The options that its arguments set.
     pub(super) arguments: Vec<(String, String)>,
     pub(super) variables: ComposeVariables,
@@ -317,6 +319,7 @@ fn service_container(path: &Path, service: ComposeService) -> DescribedContainer
             Vec::new()
         },
         process: service.process.map(Arc::new),
+        has_own_localhost: service.has_own_localhost,
         arguments: service.arguments,
         variables: service.variables,
         config_files,
@@ -363,6 +366,7 @@ fn image_container(path: &Path, image: &BuiltImage, contexts: &[&Path]) -> Descr
         image: image_version(image),
         image_file: path.to_owned(),
         process: None,
+        has_own_localhost: false,
         arguments: Vec::new(),
         variables: ComposeVariables::default(),
         config_files,

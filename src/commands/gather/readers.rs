@@ -118,6 +118,8 @@ impl FileReaders {
         target.started.processes = self.processes(config, target.version);
         let mut containers = self.readers.iter().map(|reader| &reader.container);
         target.started.is_in_compose = containers.clone().any(|c| !c.service.is_empty());
+        target.started.has_own_localhost =
+            !self.readers.is_empty() && containers.clone().all(|c| c.has_own_localhost);
         target.started.lacks_log_file = self.readers.iter().any(FileReader::lacks_log_file);
         target.started.opens_packages = containers.any(|c| c.variables.opens_packages);
         let unwritable = self.unwritable_directories(config, target.version, bounds);

@@ -31,6 +31,8 @@ pub struct ComposeService {
     pub process: Option<FlinkProcess>,
     /// False if it sets another user than the images of Flink.
     pub runs_as_flink: bool,
+    /// True if `localhost` is the container itself.
+    pub has_own_localhost: bool,
     /// The options that its arguments set.
     pub arguments: Vec<(String, String)>,
     pub variables: ComposeVariables,
@@ -235,6 +237,7 @@ impl ComposeService {
             build: service.get("build").and_then(read_build),
             is_built: service.get("build").is_some(),
             process,
+            has_own_localhost: has_own_localhost(service),
             runs_as_flink: runs_as_flink(service),
             arguments,
             variables: ComposeVariables::read(&setup),
@@ -268,9 +271,16 @@ pub(super) fn read_service(name: &str, service: Part<'_>) -> Option<FlinkProcess
         service: Some(name.to_owned()),
         replicas: replicas.and_then(PlacedText::of),
         has_own_network: service.get("network_mode").is_none(),
+        has_own_localhost: has_own_localhost(service),
         mounts,
         ..process
     })
+}
+
+/// False if `localhost` can lead to the host or to another container.
+fn has_own_localhost(service: Part<'_>) -> bool {
+    let keys = ["network_mode", "extra_hosts", "extends"];
+    keys.iter().all(|key| service.get(key).is_none())
 }
 
 fn read_setup(service: Part<'_>) -> ContainerSetup<'_> {

@@ -22,9 +22,24 @@ impl ConfigMapFile {
         })
     }
 
+    pub(super) fn has_ha(&self) -> bool {
+        turns_on_ha(|key| self.options.get(key).cloned())
+    }
+
     /// True if the file sets each option of a configuration to the same value.
     pub(super) fn contains_all(&self, inner: &EmbeddedConfig) -> bool {
         let mut entries = inner.config.entries.iter();
         entries.all(|entry| self.options.get(&entry.key) == Some(&entry.text()))
     }
+}
+
+/// True if an option names a mode of high availability. `value_of` returns the value of an option.
+pub(super) fn turns_on_ha(value_of: impl Fn(&str) -> Option<String>) -> bool {
+    let keys = [
+        "high-availability.type",
+        "high-availability",
+        "recovery.mode",
+    ];
+    let mut modes = keys.into_iter().filter_map(value_of);
+    modes.any(|mode| !mode.trim().eq_ignore_ascii_case("none"))
 }

@@ -104,9 +104,18 @@ pub enum FaultKind {
     RemovedApi(&'static str),
     /// The JobManager is a `Job` that ends after six restarts of its container.
     CountedRestarts {
-        /// True if the file shows that the JobManager has neither high availability nor checkpoints.
-        keeps_no_state: bool,
+        /// True if the files show that the JobManager has high availability.
+        has_ha: bool,
+        /// The ConfigMap with its options, which can be in another file.
+        config_map: Option<String>,
     },
+    /// An argument is still text of the examples in Flink's documentation.
+    SampleArgument { text: String },
+    /// A variable has `-Xmx`, which does not reach the JVM, or which Flink's own flag replaces.
+    HeapInVariable { variable: &'static str },
+    /// The JobManager in `file` has the address of its pod as an argument, but no ConfigMap that it can
+    /// mount turns high availability on.
+    PodAddressWithoutHa { file: String },
     /// A compose file starts a JobManager, but no TaskManager.
     NoTaskManager,
 }

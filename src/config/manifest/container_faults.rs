@@ -3,6 +3,7 @@
 //! What the images do is in `docker-entrypoint.sh` of flink-docker. `tests/it/start_script.rs`
 //! compares with it.
 
+use super::config_map_file::turns_on_ha;
 use super::configured_container::ConfiguredContainer;
 use super::container_directories::unshared_directory;
 use super::container_fault::{ContainerFault, FaultKind, Refusal};
@@ -13,9 +14,11 @@ use super::job_manager_address::address_faults;
 use super::lost_argument::{colon_in_command, lost_argument};
 use super::object::Object;
 use super::plugin_jar::absent_plugins;
+use super::process::ConfigSource;
 use super::template::is_about_flink;
-use super::unread_variables::unread_variables;
+use super::unread_variables::{config_file_in_command, heap_in_variable, unread_variables};
 use super::unwritable_directory::unwritable_directory;
+use super::workload::is_sample_argument;
 use crate::config::entries::Reader;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -85,6 +88,9 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
         faults.extend(lost_argument(container));
         faults.extend(colon_in_command(container));
         faults.extend(unread_variables(*configured));
+        faults.extend(heap_in_variable(container));
+        faults.extend(config_file_in_command(container));
+        faults.extend(sample_argument(container));
         faults.extend(unquoted_variables(container));
         faults.extend(small_limit(*configured));
         faults.extend(closed_probes(*configured));
@@ -199,24 +205,31 @@ fn closed_probes(configured: ConfiguredContainer<'_>) -> Vec<ContainerFault> {
 fn counted_restarts(configured: ConfiguredContainer<'_>) -> Option<ContainerFault> {
     let container = configured.container;
     let object = container.object.as_ref()?;
-    let is_job_manager = container.process.as_ref()?.is_job_manager();
-    let is_limited = object.kind == "Job" && !object.has_backoff_limit;
-    let name = object.name.as_ref()?;
-    (is_job_manager && is_limited).then(|| {
-        let keeps_no_state = keeps_no_state(configured);
-        ContainerFault::new(FaultKind::CountedRestarts { keeps_no_state }, name.span)
-    })
+    let process = container.process.as_ref()?;
+    if !process.is_job_manager() || object.kind != "Job" || object.has_backoff_limit {
+        return None;
+    }
+
+    let config_map = match &process.config_source {
+        ConfigSource::ConfigMap(name) => Some(name.clone()),
+        _ => None,
+    };
+    // Only high availability needs the address of the pod.
+    let has_ha = process.announces_pod_address() || turns_on_ha(|key| configured.option(key));
+    let kind = FaultKind::CountedRestarts { has_ha, config_map };
+    Some(ContainerFault::new(kind, object.name.as_ref()?.span))
 }
 
-/// True if the file shows all options of a JobManager, and none is about high availability or checkpoints.
-fn keeps_no_state(configured: ConfiguredContainer<'_>) -> bool {
-    let is_about_state =
-        |key: &str| key.starts_with("high-availability") || key.contains("checkpoint");
-    configured.config.is_some_and(|inner| {
-        let mut entries = inner.config.entries.iter();
-        inner.started.known_job_manager().is_some()
-            && !entries.any(|entry| is_about_state(&entry.key))
-    })
+/// Reports the first argument that was copied from Flink's documentation and never replaced.
+fn sample_argument(container: &FlinkContainer) -> Option<ContainerFault> {
+    container.process.as_ref().filter(|p| p.is_sample)?;
+    let mut words = container.entrypoint.iter().chain(&container.arguments);
+    let word = words.find(|word| is_sample_argument(&word.text))?;
+    let text = word.text.clone();
+    Some(ContainerFault::new(
+        FaultKind::SampleArgument { text },
+        word.span,
+    ))
 }
 
 /// Reports a JobManager if no other service can be a TaskManager. The caller checks the files around.

@@ -1,5 +1,6 @@
 //! Completes the configurations of a file with what the objects of other files say about them.
 
+use super::alternatives::{add_alternatives, add_ha_of_config_maps};
 use super::container_images::CommonVersion;
 use super::embedded_config::{EmbeddedConfig, Manifest};
 use super::object::{Object, SessionCluster};
@@ -38,7 +39,9 @@ pub fn link_related(manifest: &mut Manifest, file: &str, index: &ObjectIndex) ->
 
     for inner in &mut manifest.inner {
         if let Some(name) = config_map_name(inner) {
-            add_workloads(inner, &around.workloads(&name), index.knows_images);
+            let mounting = around.workloads(&name);
+            add_workloads(inner, &mounting, index.knows_images);
+            add_alternatives(inner, &mounting.workloads, file, index);
             let fault = other_namespace(inner, &name, index);
             inner.started.faults.extend(fault);
         }
@@ -57,6 +60,7 @@ pub fn link_related(manifest: &mut Manifest, file: &str, index: &ObjectIndex) ->
     }
 
     forget_repeated_variables(manifest, index);
+    add_ha_of_config_maps(manifest, index);
     add_service_faults(manifest, file, index);
 
     if operator_defaults.is_ok() {

@@ -4,6 +4,7 @@
 //! Not here: what the objects mean to Flink, which the rules say.
 
 mod allowed_words;
+mod alternatives;
 mod applied_spec;
 mod arguments;
 mod called_script;

@@ -5,6 +5,7 @@ use super::fields::{UnknownField, find_field, unknown_fields};
 use super::image::ImageVersion;
 use super::placed_text::PlacedText;
 use super::spec_options::{SpecOption, spec_options};
+use super::workload::{has_one_host, is_on_desktop};
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use std::collections::{BTreeMap, HashMap};
@@ -46,7 +47,7 @@ pub struct Object {
     /// `apiVersion`, if it has the group of the Flink Kubernetes operator and a version that no CRD has.
     pub(super) refused_api_version: Option<PlacedText>,
     pub name: Option<PlacedText>,
-    pub(super) namespace: Option<String>,
+    pub namespace: Option<String>,
     /// `spec.flinkVersion`: `v1_20`.
     pub flink_version: Option<PlacedText>,
     /// `spec.image`.
@@ -293,7 +294,6 @@ fn containers_without_image(spec: Part<'_>) -> Vec<PlacedText> {
 fn pod_mounts(pod: Part<'_>) -> Vec<Mount> {
     let text = |part: Part<'_>, key: &str| part.get(key).and_then(Part::text).map(str::to_owned);
 
-    let node = pod.at(&["nodeSelector", "kubernetes.io/hostname"]);
     let mut volume_kinds: HashMap<String, String> = HashMap::new();
     for volume in list(pod, "volumes") {
         let mut keys = volume.pairs().filter_map(|(key, _)| key.text());
@@ -301,7 +301,7 @@ fn pod_mounts(pod: Part<'_>) -> Vec<Mount> {
         if let Some(name) = text(volume, "name") {
             let kind = match kind {
                 // On a single node, all pods see the same directory.
-                Some("hostPath") if node.is_some() => "volume",
+                Some("hostPath") if has_one_host(pod) || is_on_desktop(volume) => "volume",
                 // Kubernetes makes an `emptyDir` if there is nothing but the name.
                 kind => kind.unwrap_or("emptyDir"),
             };

@@ -63,6 +63,10 @@ pub struct FlinkProcess {
     pub host: Option<PlacedText>,
     /// False if `localhost` can be the host of another process of Flink, too.
     pub has_own_network: bool,
+    /// True if only the process itself listens on its `localhost`: no sidecar, and not the host.
+    pub has_own_localhost: bool,
+    /// The value of `--job-classname`.
+    pub job_class: Option<String>,
     /// True if the process can have other names than those of Services.
     pub(super) uses_host_network: bool,
     /// True for a TaskManager whose start script writes its own host into `jobmanager.rpc.address`, if
@@ -98,6 +102,12 @@ pub struct FlinkProcess {
 impl FlinkProcess {
     pub fn is_job_manager(&self) -> bool {
         self.role != Role::TaskManager
+    }
+
+    /// True for a JobManager with an argument such as `$(POD_IP)` as its host.
+    pub(super) fn announces_pod_address(&self) -> bool {
+        let mut hosts = self.host.iter();
+        self.is_job_manager() && hosts.any(|host| host.text.starts_with("$("))
     }
 
     /// The size in megabytes that the configuration file of the images gives the process.

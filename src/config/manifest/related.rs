@@ -59,7 +59,10 @@ impl RelatedObjects {
     /// Reads the text of a whole file.
     pub fn read(text: &str) -> Self {
         let has_service = text.contains("Service");
-        let may_have_objects = has_service || text.contains("Flink") || text.contains("flink");
+        let may_have_objects = has_service
+            || ["Flink", "flink", "jobmanager."]
+                .iter()
+                .any(|word| text.contains(word));
         if !may_have_objects {
             return Self::default();
         }

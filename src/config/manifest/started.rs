@@ -15,6 +15,8 @@ pub struct StartedProcesses {
     pub processes: Vec<Arc<FlinkProcess>>,
     /// True if a service of a compose file gets the configuration, whatever it starts.
     pub is_in_compose: bool,
+    /// True if `localhost` is the container itself for each of these services.
+    pub has_own_localhost: bool,
     /// True if a variable of such a service opens packages of Java.
     pub opens_packages: bool,
     /// True if a directory of the host with the configuration has no file for Flink's log.
@@ -32,7 +34,8 @@ pub struct StartedProcesses {
     pub faults: Vec<ContainerFault>,
     /// The file with the processes, if it is another one than that of the configuration.
     pub other_file: Option<String>,
-    /// The jars of plugins that the pods of a FlinkDeployment have. `None` if the file does not show it.
+    /// The jars of plugins that the pods of a FlinkDeployment have, or one of several JobManagers that
+    /// can mount a ConfigMap. `None` if the file does not show it.
     pub plugins: Option<Vec<String>>,
     /// True if the files around a FlinkDeployment install an operator before 1.7. Only looked up for Flink
     /// versions that later operators refuse.

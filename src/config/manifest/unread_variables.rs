@@ -2,6 +2,7 @@
 
 use super::configured_container::ConfiguredContainer;
 use super::container_fault::{ContainerFault, FaultKind, OptionPlace};
+use super::flink_container::FlinkContainer;
 use super::names::PROPERTIES;
 use super::option_map::is_option_like;
 use super::process::ConfigSource;
@@ -121,4 +122,39 @@ fn meant_option(name: &str) -> Option<(String, &'static str)> {
     let mut known = VARIABLES.into_iter().filter(|_| !is_read);
     let (_, option, default) = known.find(|(variable, _, _)| *variable == letters)?;
     Some((option.to_owned(), default))
+}
+
+/// Finds `-Xmx` in a variable. No script reads `JAVA_OPTS`. The scripts add their own `-Xmx` behind
+/// `JVM_ARGS`, and the JVM takes the last one.
+pub(super) fn heap_in_variable(container: &FlinkContainer) -> Option<ContainerFault> {
+    if container.process.is_none() || !container.may_be_official() {
+        return None;
+    }
+    ["JVM_ARGS", "JAVA_OPTS"].into_iter().find_map(|name| {
+        let variable = container.variable(name)?;
+        let mut flags = variable.value.split([' ', '\n', '"', '\'']);
+        let kind = FaultKind::HeapInVariable { variable: name };
+        flags
+            .any(|flag| flag.starts_with("-Xmx"))
+            .then(|| container.official_fault(kind, variable.place))
+    })
+}
+
+/// Finds `FLINK_CONF_FILE=...` in a command line for a shell that does not use the variable itself.
+pub(super) fn config_file_in_command(container: &FlinkContainer) -> Option<ContainerFault> {
+    const NAME: &str = "FLINK_CONF_FILE";
+
+    let mut words = container.entrypoint.iter().chain(&container.arguments);
+    let line = words.find(|word| word.text.contains("FLINK_CONF_FILE="))?;
+    let is_unused = line.text.matches(NAME).count() == 1;
+    let calls_start_script = line.text.contains(" /docker-entrypoint.sh ");
+
+    let kind = FaultKind::UnreadVariable {
+        variable: NAME.to_owned(),
+        others: 0,
+        option: String::new(),
+        place: OptionPlace::Variable,
+    };
+    (is_unused && calls_start_script && container.may_be_official())
+        .then(|| container.official_fault(kind, line.span))
 }

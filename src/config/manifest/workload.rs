@@ -39,9 +39,8 @@ pub(super) fn read_object<'a>(kind: &str, object: Part<'a>) -> Vec<(&'a str, Fli
     let pod = Pod {
         volumes: read_volumes(spec),
         uses_host_network: spec.get("hostNetwork").and_then(Part::text) == Some("true"),
-        has_one_host: spec
-            .at(&["nodeSelector", "kubernetes.io/hostname"])
-            .is_some(),
+        has_one_host: has_one_host(spec),
+        own_claims: own_claims(object),
         has_one_container: list(spec, "containers").count() == 1,
     };
     let replicas = object.at(&["spec", "replicas"]).and_then(PlacedText::of);
@@ -57,6 +56,9 @@ pub(super) fn read_object<'a>(kind: &str, object: Part<'a>) -> Vec<(&'a str, Fli
     for (_, process) in &mut processes {
         process.replicas.clone_from(&replicas);
         process.uses_host_network = pod.uses_host_network;
+        process.has_own_localhost = pod.has_one_container
+            && !pod.uses_host_network
+            && !list(spec, "initContainers").any(|init| init.get("restartPolicy").is_some());
         process.has_own_network = is_only_process && !pod.uses_host_network;
     }
     processes
@@ -78,12 +80,43 @@ pub(super) fn pod_spec<'a>(kind: &str, object: Part<'a>) -> Option<Part<'a>> {
     }
 }
 
+/// True if the pods only run on one node.
+pub(super) fn has_one_host(pod: Part<'_>) -> bool {
+    let selector = pod.at(&["nodeSelector", "kubernetes.io/hostname"]);
+    selector.or_else(|| pod.get("nodeName")).is_some()
+}
+
+/// True for a `hostPath` into the files of a laptop, as Docker Desktop and minikube offer them. All pods
+/// see the same files there.
+pub(super) fn is_on_desktop(volume: Part<'_>) -> bool {
+    const DIRECTORIES: [&str; 4] = ["/run/desktop/", "/host_mnt/", "/Users/", "/minikube-host"];
+
+    let path = volume.at(&["hostPath", "path"]).and_then(Part::text);
+    path.is_some_and(|path| DIRECTORIES.iter().any(|start| path.starts_with(start)))
+}
+
+/// The names in `volumeClaimTemplates` of a StatefulSet with several pods.
+fn own_claims(object: Part<'_>) -> Vec<&str> {
+    let Some(spec) = object.get("spec") else {
+        return Vec::new();
+    };
+    let replicas = spec.get("replicas").and_then(Part::text);
+    if !replicas.is_some_and(|text| text.parse().is_ok_and(|count: u64| count > 1)) {
+        return Vec::new();
+    }
+    list(spec, "volumeClaimTemplates")
+        .filter_map(|claim| claim.at(&["metadata", "name"])?.text())
+        .collect()
+}
+
 /// What the containers of a pod have in common.
 struct Pod<'a> {
     volumes: HashMap<&'a str, Part<'a>>,
     uses_host_network: bool,
     /// True if the pods only run on one node.
     has_one_host: bool,
+    /// The volumes of which each of several pods has its own.
+    own_claims: Vec<&'a str>,
     has_one_container: bool,
 }
 
@@ -135,9 +168,13 @@ impl<'a> Pod<'a> {
             self.volume(mount)
                 .is_some_and(|volume| volume.get(kind).is_some())
         };
+        let name = mount.get("name").and_then(Part::text).unwrap_or("");
+        let is_on_node = is_kind("hostPath")
+            && !self.has_one_host
+            && !self.volume(mount).is_some_and(is_on_desktop);
         let disk = if PRIVATE_VOLUMES.into_iter().any(is_kind) {
             Disk::OfContainer
-        } else if is_kind("hostPath") && !self.has_one_host {
+        } else if is_on_node || self.own_claims.contains(&name) {
             Disk::OfHost
         } else {
             Disk::Shared
@@ -279,6 +316,8 @@ impl ContainerSetup<'_> {
             },
             replicas: None,
             has_own_network: true,
+            has_own_localhost: false,
+            job_class: job_class(arguments),
             uses_host_network: false,
             calls_itself: image_maker == ImageMaker::Flink
                 && role == Role::TaskManager
@@ -308,7 +347,11 @@ impl ContainerSetup<'_> {
         let is_hidden = |variable: &Variable<'_>| {
             variable.value.is_none() && [PROPERTIES, "FLINK_CONF_DIR"].contains(&variable.name)
         };
-        self.has_unseen_variables || self.variables.iter().any(is_hidden)
+        // Flink takes a memory size from these two, if no option sets one.
+        let mut old_sizes = ["FLINK_JM_HEAP", "FLINK_TM_HEAP"].into_iter();
+        self.has_unseen_variables
+            || self.variables.iter().any(is_hidden)
+            || old_sizes.any(|name| self.variable(name).is_some())
     }
 
     /// True if a variable for Java opens packages with `--add-opens`.
@@ -372,13 +415,19 @@ pub(super) fn image_maker(image: &str) -> Option<ImageMaker> {
 }
 
 /// True for the arguments in the manifests of Flink's documentation.
-fn is_sample_argument(argument: &str) -> bool {
+pub(super) fn is_sample_argument(argument: &str) -> bool {
     [
         "com.job.ClassName",
         "<optional arguments>",
         "<job arguments>",
     ]
     .contains(&argument)
+}
+
+fn job_class(arguments: &[PlacedText]) -> Option<String> {
+    let mut words = arguments.iter().map(|word| word.text.as_str());
+    words.find(|word| *word == "--job-classname")?;
+    words.next().map(str::to_owned)
 }
 
 fn role_of(word: &str) -> Option<Role> {
