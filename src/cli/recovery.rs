@@ -47,9 +47,10 @@ pub enum RecoveryCommand {
     Latest(RecoveryLatest),
     /// Show what happens after a failure, and how long it takes
     ///
-    /// Covers failures of a JobManager, a TaskManager, a task, the connection to ZooKeeper, YARN's
-    /// or Flink's ResourceManager, and the HDFS NameNode. Shows for each what happens next, how
-    /// long it takes, what is lost, and when Flink no longer recovers.
+    /// Covers failures of a JobManager, a TaskManager, a task, the connection to ZooKeeper or to
+    /// the Kubernetes API server, YARN's or Flink's ResourceManager, and the HDFS NameNode. Shows
+    /// for each what happens next, how long it takes, what is lost, and when Flink no longer
+    /// recovers.
     ///
     /// fctl does not connect to a cluster for this. It calculates the answers from the configuration,
     /// the Flink version and measurements on real clusters (docs/scenarios.md).

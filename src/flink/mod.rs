@@ -5,9 +5,11 @@
 
 pub mod catalogue;
 pub mod convert;
+pub mod election_times;
 pub mod ha;
 pub mod image_release;
 pub mod java;
+pub mod kubernetes_relative;
 pub mod login;
 pub mod memory;
 pub mod message_size;

@@ -2,6 +2,7 @@
 //! other: two of one cluster that differ, or two clusters that use the same path in ZooKeeper.
 
 use super::ha::HaMode;
+use super::kubernetes_relative::StandaloneHaData;
 use super::path::Path;
 use super::quorum;
 use super::settings::Settings;
@@ -60,6 +61,8 @@ pub struct ClusterIdentity {
     /// Host and port of the JobManagers in `conf/masters`, if there are at least two.
     pub masters: Option<String>,
     service: Option<Service>,
+    /// `None` unless a manifest starts a JobManager with Kubernetes HA.
+    pub on_kubernetes: Option<Box<StandaloneHaData>>,
     /// The part of the file in lower case: `taskmanager, flink_properties`. Its words tell whether
     /// this is a JobManager or a TaskManager.
     part: String,
@@ -78,7 +81,9 @@ impl ClusterIdentity {
         // `is_part` is true for options that a compose file or manifest sets itself, for example in
         // `FLINK_PROPERTIES`.
         let is_by_zookeeper = settings.ha.mode.value == HaMode::ZooKeeper;
-        if !is_by_zookeeper && target.masters.is_none() && !target.is_part {
+        let on_kubernetes = StandaloneHaData::of(file, config, settings, target).map(Box::new);
+        let has_election = is_by_zookeeper || on_kubernetes.is_some();
+        if !has_election && target.masters.is_none() && !target.is_part {
             return None;
         }
 
@@ -100,11 +105,13 @@ impl ClusterIdentity {
             version: target.version,
             masters: masters_text(target),
             service,
+            on_kubernetes,
             part: part.to_lowercase(),
         };
         let is_comparable = identity.has_unique_election
             || identity.masters.is_some()
-            || identity.service.is_some();
+            || identity.service.is_some()
+            || identity.on_kubernetes.is_some();
         is_comparable.then_some(identity)
     }
 
@@ -236,11 +243,12 @@ impl ClusterIdentity {
     ///
     /// There can be thousands of configurations, so not each is compared with each. A configuration
     /// is compared with the first one that has the same path in ZooKeeper, with the first one that
-    /// has the same `masters`, and with its JobManager.
+    /// has the same `masters`, ConfigMaps or directory, and with its JobManager.
     pub fn find_disagreements(all: &[&Self]) -> BTreeMap<String, Vec<Self>> {
         let mut disagreements: BTreeMap<String, Vec<Self>> = BTreeMap::new();
         let mut first_by_path: BTreeMap<String, &Self> = BTreeMap::new();
         let mut first_by_masters: BTreeMap<&str, &Self> = BTreeMap::new();
+        let mut first_by_ha_data: BTreeMap<&str, &Self> = BTreeMap::new();
         let job_managers = job_managers_by_file(all);
 
         for &identity in all {
@@ -254,8 +262,13 @@ impl ClusterIdentity {
                 .map(|masters| *first_by_masters.entry(masters).or_insert(identity));
             let job_manager = identity.find_job_manager(&job_managers);
 
+            let ha_data = identity.on_kubernetes.iter();
+            let first_with_same_data = ha_data
+                .flat_map(|data| std::iter::once(&data.config_maps).chain(&data.directory))
+                .map(|place| *first_by_ha_data.entry(place).or_insert(identity));
+
             let others = [first_with_same_path, first_with_same_masters, job_manager];
-            for other in others.into_iter().flatten() {
+            for other in others.into_iter().flatten().chain(first_with_same_data) {
                 if identity.disagrees_with(other) {
                     let listed = disagreements.entry(identity.title.clone()).or_default();
                     if !listed.contains(other) {
@@ -269,7 +282,15 @@ impl ClusterIdentity {
     }
 
     fn disagrees_with(&self, other: &Self) -> bool {
-        self.shares_namespace(other).is_some()
+        let on_kubernetes = self
+            .on_kubernetes
+            .as_ref()
+            .zip(other.on_kubernetes.as_ref());
+        let shares_ha_data = on_kubernetes.is_some_and(|(own, other)| {
+            own.shares_config_maps(other).is_some() || own.shares_directory(other)
+        });
+        shares_ha_data
+            || self.shares_namespace(other).is_some()
             || self.splits_masters(other)
             || self.misses_job_manager(other)
     }

@@ -83,8 +83,8 @@ pub(super) fn is_default(entry: &Entry, option: &str, version: Version) -> bool 
     is_same_amount || default.eq_ignore_ascii_case(text.trim())
 }
 
-/// True if Flink does what the entry says although it ignores the entry. `option` is the one that the entry
-/// should set.
+/// True if Flink does what the entry says although it ignores the entry. `option` is the one that
+/// the entry should set.
 pub(super) fn is_in_effect_anyway(
     subject: &Subject<'_>,
     entry: &Entry,

@@ -164,7 +164,8 @@ fn report_without_similar(
     report_together(subject, findings, Severity::Info, &others);
 }
 
-/// True for an invented option of a process with flags for its JVM: `taskmanager.jvm-options: -Xmx4g`.
+/// True for an invented option of a process with flags for its JVM: `taskmanager.jvm-options:
+/// -Xmx4g`.
 fn has_jvm_flags(entry: &Entry) -> bool {
     let mut processes = ["jobmanager.", "taskmanager."].into_iter();
     processes.any(|prefix| entry.key.starts_with(prefix))

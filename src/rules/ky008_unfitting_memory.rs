@@ -375,8 +375,8 @@ fn report_no_size(subject: &Subject<'_>, findings: &mut Findings<'_>, processes:
         .help(help);
 }
 
-/// True if pods start this process with an image of the Flink project, and can get a size only from this
-/// ConfigMap.
+/// True if pods start this process with an image of the Flink project, and can get a size only from
+/// this ConfigMap.
 fn has_only_config_map(subject: &Subject<'_>, process: Process) -> bool {
     let is_job_manager = process == Process::JobManager;
     let has_no_other_size = |started: &FlinkProcess| {
@@ -399,7 +399,8 @@ fn has_only_config_map(subject: &Subject<'_>, process: Process) -> bool {
             .any(|started| started.is_job_manager() == is_job_manager && has_no_other_size(started))
 }
 
-/// Reports that the ConfigMap hides the sizes in the image's own file, and has none for these processes.
+/// Reports that the ConfigMap hides the sizes in the image's own file, and has none for these
+/// processes.
 fn report_unsized_pods(subject: &Subject<'_>, findings: &mut Findings<'_>, processes: &[Process]) {
     let (Some(process), Some(entry)) = (processes.first(), subject.written().next()) else {
         return;

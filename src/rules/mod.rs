@@ -65,6 +65,8 @@ mod ha025_faulty_zoo_cfg;
 mod ha026_counted_restarts;
 mod ha027_stateless_upgrade;
 mod ha029_lost_with_the_pod;
+mod ha030_final_lease_loss;
+mod ha031_forgotten_namespace;
 mod host_lines;
 mod joined_options;
 mod kb001_late_lease;
@@ -191,6 +193,8 @@ mod xf007_overwritten_address;
 mod xf008_no_log;
 mod xf009_missing_address;
 mod xf010_loopback_endpoint;
+mod xf011_shared_config_maps;
+mod xf012_shared_ha_directory;
 mod yn001_attempts_cut;
 mod yn002_single_attempt;
 mod yn003_unforgotten_failures;
@@ -310,6 +314,8 @@ pub static RULES: &[&Rule] = &[
     &ha026_counted_restarts::RULE,
     &ha027_stateless_upgrade::RULE,
     &ha029_lost_with_the_pod::RULE,
+    &ha030_final_lease_loss::RULE,
+    &ha031_forgotten_namespace::RULE,
     &kb001_late_lease::RULE,
     &kb002_lost_lease::RULE,
     &kb003_operator_error::RULE,
@@ -411,6 +417,8 @@ pub static RULES: &[&Rule] = &[
     &xf008_no_log::RULE,
     &xf009_missing_address::RULE,
     &xf010_loopback_endpoint::RULE,
+    &xf011_shared_config_maps::RULE,
+    &xf012_shared_ha_directory::RULE,
     &yn001_attempts_cut::RULE,
     &yn002_single_attempt::RULE,
     &yn003_unforgotten_failures::RULE,

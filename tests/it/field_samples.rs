@@ -1,4 +1,5 @@
-//! Kinds of mistakes in public files that fctl missed, and warnings about them that were not worth reading.
+//! Kinds of mistakes in public files that fctl missed, and warnings about them that were not worth
+//! reading.
 
 use crate::support::fctl;
 

@@ -56,7 +56,7 @@ fn hostile() -> impl Strategy<Value = String> {
     ]
 }
 
-const KEYS: [&str; 30] = [
+const KEYS: [&str; 33] = [
     "heartbeat.interval",
     "heartbeat.timeout",
     "heartbeat.rpc-failure-threshold",
@@ -68,6 +68,9 @@ const KEYS: [&str; 30] = [
     "high-availability.zookeeper.client.retry-wait",
     "high-availability.zookeeper.client.max-retry-attempts",
     "high-availability.zookeeper.client.max-retry-wait",
+    "high-availability.kubernetes.leader-election.lease-duration",
+    "high-availability.kubernetes.leader-election.renew-deadline",
+    "high-availability.kubernetes.leader-election.retry-period",
     "taskmanager.slot.timeout",
     "taskmanager.registration.timeout",
     "restart-strategy",
@@ -92,6 +95,7 @@ const KEYS: [&str; 30] = [
 fn line() -> impl Strategy<Value = String> {
     let words = prop_oneof![
         Just("zookeeper"),
+        Just("kubernetes"),
         Just("fixed-delay"),
         Just("failure-rate"),
         Just("exponential-delay"),

@@ -1,5 +1,5 @@
-//! What is true for a ConfigMap and its workloads, whichever of several alternatives is applied. People
-//! keep `jobmanager-ha.yaml` beside `jobmanager.yaml`, and two ConfigMaps with one name.
+//! What is true for a ConfigMap and its workloads, whichever of several alternatives is applied.
+//! People keep `jobmanager-ha.yaml` beside `jobmanager.yaml`, and two ConfigMaps with one name.
 
 use super::called_script::file_name;
 use super::config_map_file::turns_on_ha;
@@ -41,8 +41,8 @@ pub(super) fn add_alternatives(
     }
 }
 
-/// Reports a JobManager that needs high availability and gets it from no ConfigMap. Of several ConfigMaps
-/// with one name, only the first gets the fault.
+/// Reports a JobManager that needs high availability and gets it from no ConfigMap. Of several
+/// ConfigMaps with one name, only the first gets the fault.
 fn pod_address_without_ha(
     inner: &EmbeddedConfig,
     job_manager: &Located<Arc<Workload>>,

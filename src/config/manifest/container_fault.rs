@@ -113,8 +113,8 @@ pub enum FaultKind {
     SampleArgument { text: String },
     /// A variable has `-Xmx`, which does not reach the JVM, or which Flink's own flag replaces.
     HeapInVariable { variable: &'static str },
-    /// The JobManager in `file` has the address of its pod as an argument, but no ConfigMap that it can
-    /// mount turns high availability on.
+    /// The JobManager in `file` has the address of its pod as an argument, but no ConfigMap that it
+    /// can mount turns high availability on.
     PodAddressWithoutHa { file: String },
     /// A compose file starts a JobManager, but no TaskManager.
     NoTaskManager,

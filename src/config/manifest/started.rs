@@ -34,8 +34,8 @@ pub struct StartedProcesses {
     pub faults: Vec<ContainerFault>,
     /// The file with the processes, if it is another one than that of the configuration.
     pub other_file: Option<String>,
-    /// The jars of plugins that the pods of a FlinkDeployment have, or one of several JobManagers that
-    /// can mount a ConfigMap. `None` if the file does not show it.
+    /// The jars of plugins that the pods of a FlinkDeployment have, or one of several JobManagers
+    /// that can mount a ConfigMap. `None` if the file does not show it.
     pub plugins: Option<Vec<String>>,
     /// True if the files around a FlinkDeployment install an operator before 1.7. Only looked up for Flink
     /// versions that later operators refuse.

@@ -86,8 +86,8 @@ pub(super) fn has_one_host(pod: Part<'_>) -> bool {
     selector.or_else(|| pod.get("nodeName")).is_some()
 }
 
-/// True for a `hostPath` into the files of a laptop, as Docker Desktop and minikube offer them. All pods
-/// see the same files there.
+/// True for a `hostPath` into the files of a laptop, as Docker Desktop and minikube offer them. All
+/// pods see the same files there.
 pub(super) fn is_on_desktop(volume: Part<'_>) -> bool {
     const DIRECTORIES: [&str; 4] = ["/run/desktop/", "/host_mnt/", "/Users/", "/minikube-host"];
 

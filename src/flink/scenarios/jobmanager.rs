@@ -7,6 +7,7 @@
 
 use super::delays::ordinal;
 use super::inputs::YarnAttempts;
+use super::lease;
 use super::outage::{TICK_MS, granted_session};
 use super::scenario::{Case, FailureKind, LostWork, Scenario, ScenarioEnd, sentence_case};
 use super::span::{TimeSpan, TimeStep, span_text};
@@ -36,7 +37,9 @@ const RESTART_STRATEGY_NOTE: &str = "the restart strategy does not matter here: 
 pub(super) fn scenario(case: &Case<'_>) -> Scenario {
     let mut scenario = apache_scenario(case);
 
-    if case.restarting.is_unlisted && scenario.ending.duration.is_some() {
+    if case.restarting.is_unlisted
+        && (scenario.ending.duration.is_some() || scenario.ending.earliest_ms.is_some())
+    {
         scenario.run_book = format!(
             "MRS documents: no job is restored with exponential-delay. Apache Flink {}: {}",
             case.version, scenario.run_book
@@ -57,6 +60,10 @@ pub(super) fn scenario(case: &Case<'_>) -> Scenario {
 
 /// What Apache Flink does.
 pub(super) fn apache_scenario(case: &Case<'_>) -> Scenario {
+    if case.settings.ha.is_by_kubernetes() && case.deployment != Deployment::Local {
+        return lease::leader_exits(case);
+    }
+
     match case.settings.ha.mode.value {
         HaMode::None => without_ha(case),
         HaMode::ZooKeeper => match case.deployment {

@@ -5,6 +5,7 @@ use super::inputs::ForecastOptions;
 use super::outage::OutageExits;
 use super::span::{TimeSpan, TimeStep, total};
 use super::strategies::JobRestartStrategies;
+use crate::flink::election_times::ElectionTimes;
 use crate::flink::settings::Settings;
 use crate::flink::target::Deployment;
 use crate::flink::version::Version;
@@ -26,6 +27,9 @@ pub enum FailureKind {
     TaskManager,
     Task,
     ZooKeeper,
+    /// The API server of Kubernetes is away for so short a time that the leader keeps its lease.
+    ApiServerPause,
+    ApiServer,
     ResourceManager,
     NameNode,
 }
@@ -38,6 +42,8 @@ impl FailureKind {
             Self::TaskManager => "taskmanager-fails",
             Self::Task => "task-fails",
             Self::ZooKeeper => "zookeeper-lost",
+            Self::ApiServerPause => "api-server-pauses",
+            Self::ApiServer => "api-server-lost",
             Self::ResourceManager => "resourcemanager-fails-over",
             Self::NameNode => "namenode-fails-over",
         }
@@ -50,6 +56,8 @@ impl FailureKind {
             Self::TaskManager => "TaskManager fails",
             Self::Task => "a task fails",
             Self::ZooKeeper => "ZooKeeper is out of reach",
+            Self::ApiServerPause => "API server is away briefly",
+            Self::ApiServer => "API server is away for longer",
             Self::ResourceManager => "ResourceManager fails over",
             Self::NameNode => "HDFS NameNode fails over",
         }
@@ -63,6 +71,8 @@ pub struct ScenarioEnd {
     pub outcome: String,
     /// Time until all tasks run again. `None` if they do not, or if the time was not measured.
     pub duration: Option<TimeSpan>,
+    /// The shortest time until all tasks run again, if only that is known.
+    pub earliest_ms: Option<i64>,
     /// What prevents the recovery, for example the last attempt. Empty if nothing does.
     pub stops: String,
     /// The number of granted restarts or attempts. `None` if there is no limit or nothing is
@@ -86,6 +96,7 @@ impl ScenarioEnd {
         Self {
             outcome: outcome.into(),
             duration: None,
+            earliest_ms: None,
             stops: String::new(),
             attempts: None,
             steps: Vec::new(),
@@ -211,6 +222,10 @@ pub(super) struct Case<'a> {
     pub(super) deployment: Deployment,
     /// The number of JobManagers in `conf/masters`, if the file exists.
     pub(super) masters: Option<usize>,
+    /// The number of JobManagers that a manifest starts, if the configuration is in one.
+    pub(super) replicas: Option<u64>,
+    /// The times of an election on Kubernetes, or why Flink refuses them.
+    pub(super) election: Result<ElectionTimes, String>,
     pub(super) restarting: JobRestartStrategies,
     /// When processes exit while ZooKeeper does not respond, or why Flink refuses the values.
     pub(super) outage_exits: Result<OutageExits, String>,

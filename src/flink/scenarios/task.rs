@@ -55,11 +55,15 @@ fn notes(case: &Case<'_>, scenario: &Scenario) -> Vec<String> {
 
     let mut endings = std::iter::once(&scenario.ending).chain(&scenario.apache);
     if endings.any(|ending| ending.duration.is_none()) {
-        notes.push(
-            "a FAILED job is not restored: Flink deletes its pointers in ZooKeeper, and its state can only be restored from a \
+        let place = if case.settings.ha.is_by_kubernetes() {
+            "the ConfigMaps"
+        } else {
+            "ZooKeeper"
+        };
+        notes.push(format!(
+            "a FAILED job is not restored: Flink deletes its pointers in {place}, and its state can only be restored from a \
              retained checkpoint or a savepoint"
-                .to_owned(),
-        );
+        ));
     }
 
     notes

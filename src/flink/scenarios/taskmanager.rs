@@ -60,9 +60,6 @@ pub(super) fn scenario(case: &Case<'_>) -> Scenario {
 
     task::set_endings(case, &mut scenario, prefix, &steps);
     allow_pause_during_detection(&mut scenario);
-    if case.deployment == Deployment::Kubernetes {
-        remove_durations(&mut scenario);
-    }
 
     scenario.log = Some(if heartbeats.is_by_delivery() {
         "is no longer reachable"
@@ -119,7 +116,7 @@ fn replacement_text(deployment: Deployment) -> (&'static str, &'static str) {
         ),
         Deployment::Kubernetes => (
             "the JobManager detects the loss; Kubernetes starts a new pod",
-            "",
+            "a new pod starts; if it runs in time or other TaskManagers have free slots, ",
         ),
         _ => (
             "the JobManager detects the loss; nothing starts a new TaskManager",
@@ -146,14 +143,6 @@ fn allow_pause_during_detection(scenario: &mut Scenario) {
     }
 }
 
-/// For a deployment that was not measured.
-fn remove_durations(scenario: &mut Scenario) {
-    for ending in std::iter::once(&mut scenario.ending).chain(&mut scenario.apache) {
-        ending.duration = None;
-        ending.steps.clear();
-    }
-}
-
 /// Time until Flink notices that the process has exited.
 fn detection_step(case: &Case<'_>, heartbeats: Heartbeats) -> TimeStep {
     let interval = millis(heartbeats.interval_ms);
@@ -175,6 +164,12 @@ fn detection_step(case: &Case<'_>, heartbeats: Heartbeats) -> TimeStep {
         // measured.
         span.min = 0;
         what.push_str("; or earlier, if YARN reports that the container has ended (not measured)");
+    }
+    if case.deployment == Deployment::Kubernetes {
+        span = TimeSpan::new(0, heartbeats.silence().max);
+        what.push_str(
+            "; up to heartbeat.timeout if the address of the pod is gone; or earlier, if the TaskManager stops in order or Flink's native mode sees the pod end (not measured with pods)",
+        );
     }
     span.max = span.max.saturating_add(CLOCKS_MS);
 
@@ -271,7 +266,7 @@ fn notes(case: &Case<'_>, heartbeats: Heartbeats, scenario: &Scenario) -> Vec<St
     notes.push(match case.deployment {
         Deployment::Yarn => "if YARN has no room for a new container, the job waits".to_owned(),
         Deployment::Kubernetes => {
-            "Flink on Kubernetes was not measured; heartbeats are the same there".to_owned()
+            "the kubelet restarts a container that has exited; a lost pod is replaced by its Deployment, or in native mode by Flink. fctl does not know how long a pod needs to start: without free slots, the job waits for it".to_owned()
         }
         _ => without_slots_note(case, scenario.without_slots),
     });
@@ -336,6 +331,9 @@ fn spread_note(case: &Case<'_>, spread: SpreadJobFailures) -> String {
 fn run_book_text(case: &Case<'_>, scenario: &Scenario, heartbeats: Heartbeats) -> String {
     let when = scenario.detection.map_or_else(String::new, when_text);
     let signal = match delivery_threshold(heartbeats) {
+        Some(_) if case.deployment == Deployment::Kubernetes => {
+            "undeliverable heartbeats or heartbeat.timeout".to_owned()
+        }
         Some(1) => "an undeliverable heartbeat".to_owned(),
         Some(threshold) => format!("{threshold} undeliverable heartbeats"),
         None => "heartbeat.timeout".to_owned(),

@@ -62,6 +62,9 @@ fn scenario_data(
         "restarts": null,
     });
 
+    if let Some(earliest_ms) = scenario.ending.earliest_ms {
+        row["earliest_ms"] = json!(earliest_ms);
+    }
     if scenario.kind == FailureKind::Task {
         row["restarts"] = json!({
             "checkpointing": restarting.checkpointing,

@@ -180,6 +180,9 @@ fn failure_text(loaded: &LoadedConfig, scenario: &Scenario) -> String {
 
 /// The time until all tasks run again.
 fn duration_text(ending: &ScenarioEnd, scenario: &Scenario) -> String {
+    if let Some(earliest_ms) = ending.earliest_ms {
+        return format!("{} or more", millis(earliest_ms));
+    }
     match ending.duration {
         Some(span) if span.max == 0 => "no pause".to_owned(),
         Some(span) if scenario.counted_from == "the failure" => span_text(span),
