@@ -111,3 +111,17 @@ fn a_template_is_not_changed_and_shows_no_secret() {
     let after = std::fs::read_to_string(directory.path().join(MAP)).expect("the template");
     assert_eq!(after, text);
 }
+
+#[test]
+fn a_chart_that_cannot_enable_a_plugin() {
+    let map = template("state.checkpoints.dir: s3://otter/checkpoints");
+    for (pod, expected) in [
+        ("image: flink:1.20.1\n", "warning"),
+        ("image: example/flink:1.20.1\n", ""),
+        ("image: flink:1.20.1\nname: ENABLE_BUILT_IN_PLUGINS\n", ""),
+        ("image: flink:1.20.1\n{{- toYaml .Values.extraEnvs }}\n", ""),
+    ] {
+        let files = [CHART, (MAP, &map), ("otter/templates/pod.yaml", pod)];
+        assert_eq!(severities("XF004", &files), expected, "{pod}");
+    }
+}

@@ -122,8 +122,12 @@ pub(super) fn known_template_options(text: &FileText<'_>, content: &str) -> Opti
     let root = document.as_ref().and_then(Document::root);
 
     let mut inner = manifest::known_options(content, root)?;
-    let texts = read_template_texts(templates, bounds);
-    inner.image = texts.and_then(|texts| manifest::chart_image(&texts, root));
+    if let Some(texts) = read_template_texts(templates, bounds) {
+        inner.image = manifest::chart_image(&texts, root);
+        let is_plain = inner.image.as_ref().is_some_and(|image| image.is_official);
+        let has_no_plugin = is_plain && !manifest::may_add_plugins(&texts, &values);
+        inner.started.plugins = has_no_plugin.then(Vec::new);
+    }
     Some(inner)
 }
 

@@ -92,3 +92,26 @@ pub fn chart_image(templates: &[String], values: Option<Part<'_>>) -> Option<Ima
     let is_same = versions.iter().all(|other| other.is_same_release(first));
     (is_same && !(first.is_latest() && has_unknown_image)).then(|| first.clone())
 }
+
+/// True if the containers of a chart can have a plugin: the chart mentions one, or it lets its
+/// values add variables or files.
+pub fn may_add_plugins(templates: &[String], values: &str) -> bool {
+    const WORDS: [&str; 10] = [
+        "plugin",
+        "flink/lib",
+        "hadoop",
+        "initcontainers",
+        ".files",
+        ".env",
+        "envfrom",
+        "extraenv",
+        "extravolume",
+        ".volumemounts",
+    ];
+
+    let mut texts = templates.iter().map(String::as_str).chain([values]);
+    texts.any(|text| {
+        let text = text.to_ascii_lowercase();
+        WORDS.iter().any(|word| text.contains(word))
+    })
+}

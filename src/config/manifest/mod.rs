@@ -62,7 +62,7 @@ mod workload;
 
 pub use allowed_words::RefusedWord;
 pub use arguments::{Property, PropertyFault, Role};
-pub use chart_template::{chart_image, has_templated_file, known_options};
+pub use chart_template::{chart_image, has_templated_file, known_options, may_add_plugins};
 pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services};
 pub use container_fault::{
     ContainerFault, FaultKind, LostArgument, OptionPlace, PluginFault, Refusal, ServiceFault,
