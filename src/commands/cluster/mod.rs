@@ -1,9 +1,12 @@
-//! `fctl cluster ...`: the clusters in ZooKeeper.
+//! `fctl cluster ...`: the clusters in ZooKeeper or in Kubernetes.
 //!
 //! Not here: reading one cluster, which is in `commands/gather`.
 
+mod kubernetes;
 mod list;
+mod listing;
 mod verdicts;
+mod zookeeper;
 
 use super::gather::ClusterAccess;
 use super::host::{Host, Outcome};

@@ -20,7 +20,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 /// The most clusters that are checked. On YARN, every application that has ended can leave one.
-const MOST_CHECKED: usize = 100;
+pub(super) const MOST_CHECKED: usize = 100;
 /// How many clusters are checked at the same time.
 const AT_ONCE: usize = 8;
 /// The time limit for each cluster, as for `fctl status`.
@@ -58,10 +58,18 @@ pub(super) fn of_all(
             (access, options)
         })
         .collect();
+    of_each(&accesses, clusters.len(), env)
+}
 
+/// The verdicts on `count` clusters, of which `accesses` has the first ones.
+pub(super) fn of_each(
+    accesses: &[(ClusterAccess, StorageOptions)],
+    count: usize,
+    env: &(dyn Fn(&str) -> Option<OsString> + Sync),
+) -> Vec<ClusterVerdict> {
     let spinner = Spinner::new("checking clusters");
     let (next, done) = (AtomicUsize::new(0), AtomicUsize::new(0));
-    let verdicts = Mutex::new(vec![None; clusters.len()]);
+    let verdicts = Mutex::new(vec![None; count]);
     std::thread::scope(|scope| {
         for _ in 0..AT_ONCE.min(accesses.len()) {
             scope.spawn(|| {
@@ -128,7 +136,7 @@ fn storage_dir(
 }
 
 /// The verdict on one cluster.
-fn of_cluster(
+pub(super) fn of_cluster(
     access: &ClusterAccess,
     options: StorageOptions,
     env: &(dyn Fn(&str) -> Option<OsString> + Sync),
@@ -154,7 +162,11 @@ fn check(
     options: StorageOptions,
     host: &mut Host<'_>,
 ) -> Result<ClusterVerdict, Error> {
-    let recovery = storage::gather_reachable(access, options, host)?;
+    let mut recovery = storage::gather_reachable(access, options, host)?;
+    // Somebody who has only a kubeconfig seldom has access to the storage.
+    if access.kubernetes.is_some() {
+        recovery.errors.clear();
+    }
     let mut findings = recovery.stored();
     if let Some(reading) = &recovery.reading {
         findings.extend(reading.findings(&[], host));
@@ -162,11 +174,13 @@ fn check(
     rules::sort(&mut findings);
 
     let screen = verdict::screen(&findings, "", recovery.reading.as_ref());
-    let text = if recovery.store.is_none() {
-        format!("{}, storage not known", screen.verdict)
-    } else {
-        screen.verdict
-    };
+    let mut text = screen.verdict;
+    if !options.asks_rest {
+        text += ", leader not asked";
+    }
+    if recovery.store.is_none() {
+        text += ", storage not known";
+    }
     Ok(ClusterVerdict {
         severity: screen.severity,
         text,

@@ -1,7 +1,6 @@
 //! The arguments that name the cluster of this run. fctl adds them to the commands that it
 //! proposes, so that these can be copied.
 
-use super::kubernetes::printed::KUBECTL_COMMAND;
 use crate::advice::Advice;
 use crate::cli::ClusterRequest;
 use crate::config::secrets;
@@ -14,8 +13,8 @@ pub(crate) struct ClusterArguments {
     /// The arguments, with a space before each.
     text: String,
     is_recording: bool,
-    /// True for `--from -`.
-    reads_stdin: bool,
+    /// For `--from -`, the command whose output fctl reads.
+    pub(super) piped_from: Option<String>,
     is_deep: bool,
 }
 
@@ -70,7 +69,7 @@ impl ClusterArguments {
         Self {
             text,
             is_recording: args.from.is_some(),
-            reads_stdin: args.from.as_deref() == Some("-"),
+            piped_from: None,
             is_deep: request.is_deep,
         }
     }
@@ -104,8 +103,8 @@ impl ClusterArguments {
         if self.is_deep && reads_storage && !command.contains(" --deep") {
             command += " --deep";
         }
-        if self.reads_stdin {
-            return format!("{KUBECTL_COMMAND} | {command}");
+        if let Some(kubectl) = &self.piped_from {
+            return format!("{kubectl} | {command}");
         }
         command
     }

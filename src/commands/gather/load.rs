@@ -89,7 +89,9 @@ impl ClusterAccess {
         if let Some(file) = &args.from {
             match printed::read(file, host)? {
                 Some(objects) => {
-                    self.kubernetes = Some(find::in_printed(request, objects, context)?)
+                    self.arguments.piped_from =
+                        (file == "-").then(|| printed::command_text(&objects));
+                    self.kubernetes = Some(find::in_printed(request, objects, context)?);
                 }
                 None if args.cluster_id.is_some() || args.kubernetes.namespace.is_some() => {
                     return Err(Error::usage(

@@ -96,7 +96,10 @@ pub(crate) fn at_api_server(
         .config
         .get("kubernetes.namespace")
         .map(|entry| entry.text());
-    let namespace = args.kubernetes.namespace.clone().or(configured);
+    // `cluster list --all-namespaces` prints `NAMESPACE/ID`.
+    let in_id = args.cluster_id.as_deref().and_then(|id| id.split_once('/'));
+    let in_id = in_id.map(|(namespace, _)| namespace.to_owned());
+    let namespace = args.kubernetes.namespace.clone().or(in_id).or(configured);
     let namespace = namespace.unwrap_or_else(|| of_kubeconfig.unwrap_or("default").to_owned());
 
     if !request.is_about_one {

@@ -41,6 +41,25 @@ pub(crate) fn read(file: &str, host: &mut Host<'_>) -> Result<Option<KubernetesO
         .map_err(|reason| Error::path(name, reason, help))
 }
 
+/// A command that prints these objects again, for example
+/// `kubectl get configmaps,flinkdeployments -A -o json`.
+pub(crate) fn command_text(objects: &KubernetesObjects) -> String {
+    let mut wanted = "configmaps".to_owned();
+    if objects.deployments_unknown.is_none() {
+        wanted += ",flinkdeployments";
+    }
+    if !objects.state_snapshots.is_empty() {
+        wanted += ",flinkstatesnapshots";
+    }
+
+    let clusters = objects.clusters();
+    let (first, last) = (clusters.first(), clusters.last());
+    if first.map(|name| &name.namespace) != last.map(|name| &name.namespace) {
+        wanted += " -A";
+    }
+    format!("kubectl get {wanted} -o json")
+}
+
 /// When a file was written, if it begins like the output of `kubectl`.
 fn printed_at_ms(path: &Path) -> Option<i64> {
     let metadata = path.metadata().ok().filter(std::fs::Metadata::is_file)?;
