@@ -3,6 +3,7 @@
 
 use super::address::authority;
 use super::hosts::HostEvidence;
+use super::kubernetes::lease_watch::{LeaseLoss, LeaseWatch};
 use super::reading::Rest;
 use super::zookeeper::znode::session;
 use super::{Cluster, Component};
@@ -29,6 +30,9 @@ pub enum LeaderLossReason {
     SessionEnded,
     /// A switchover was running.
     Switchover,
+    /// The reasons of a cluster on Kubernetes.
+    #[serde(untagged)]
+    Lease(LeaseLoss),
 }
 
 impl LeaderLossReason {
@@ -37,6 +41,7 @@ impl LeaderLossReason {
             Self::Crash => "it crashed",
             Self::SessionEnded => "its ZooKeeper session ended",
             Self::Switchover => "a switchover by fctl",
+            Self::Lease(loss) => loss.text(),
         }
     }
 }
@@ -99,11 +104,11 @@ pub enum ChangeKind {
     JobRemoved {
         job: String,
     },
-    /// fctl lost its connection to ZooKeeper.
+    /// fctl lost its connection to ZooKeeper or to the Kubernetes API server.
     Disconnected {
         cause: String,
     },
-    /// fctl is connected to ZooKeeper again.
+    /// fctl is connected again.
     Reconnected {
         /// For how long fctl saw no changes, in milliseconds.
         unseen_ms: i64,
@@ -152,6 +157,8 @@ pub struct Watcher {
     task_managers: Option<TaskManagerCount>,
     /// A session that publishes its dispatcher, but not its REST server yet.
     starting_leader: Option<StartingLeader>,
+    /// On Kubernetes, the lease of each component.
+    leases: BTreeMap<String, LeaseWatch>,
 }
 
 #[derive(Debug)]
@@ -206,6 +213,8 @@ struct WatchedState {
     leaders: BTreeMap<String, Option<Leader>>,
     /// The znodes of their leader information, by component.
     znodes: BTreeMap<String, String>,
+    /// The id beside each published address, by component.
+    election_ids: BTreeMap<String, String>,
     /// The sessions in the main queue.
     queue: Vec<i64>,
     /// Job ids.
@@ -219,12 +228,16 @@ impl WatchedState {
         let watched = components.filter(|c| !is_single || c.name == "dispatcher");
 
         let (mut leaders, mut znodes) = (BTreeMap::new(), BTreeMap::new());
+        let mut election_ids = BTreeMap::new();
         for component in watched {
             let name = match &component.job {
                 _ if is_single => String::new(),
                 None => component.name.clone(),
                 Some(job) => format!("job {job}"),
             };
+            if let Some(info) = &component.info {
+                election_ids.insert(name.clone(), info.session.clone().unwrap_or_default());
+            }
             znodes.insert(name.clone(), component.znode.clone());
             leaders.insert(name, published_leader(cluster, component));
         }
@@ -234,6 +247,7 @@ impl WatchedState {
         Self {
             leaders,
             znodes,
+            election_ids,
             queue,
             jobs: cluster.jobs.iter().map(|job| job.id.clone()).collect(),
         }
@@ -368,6 +382,7 @@ impl Watcher {
             return None;
         }
         self.disconnected_ms = Some(at_ms);
+        self.leases.values_mut().for_each(LeaseWatch::interrupt);
         let cause = cause.to_owned();
         Some(cluster_change(at_ms, ChangeKind::Disconnected { cause }))
     }
@@ -385,6 +400,7 @@ impl Watcher {
     /// Takes a new reading. Returns what changed since the last one.
     pub fn update(&mut self, cluster: &Cluster, at_ms: i64) -> Vec<ClusterChange> {
         let mut now = WatchedState::new(cluster);
+        self.update_leases(cluster, &mut now);
         if cluster.is_single_election() {
             self.wait_for_rest_address(cluster, &mut now, at_ms);
         }
@@ -404,10 +420,33 @@ impl Watcher {
             }
         }
 
-        let standby_changes = self.standby_changes(&before, &now).into_iter();
-        let others = standby_changes.chain(job_changes(&before, &now));
-        changes.extend(others.map(|what| cluster_change(at_ms, what)));
+        // ConfigMaps do not show standby JobManagers.
+        let mut others = match cluster.kubernetes {
+            Some(_) => Vec::new(),
+            None => self.standby_changes(&before, &now),
+        };
+        others.extend(job_changes(&before, &now));
+        changes.extend(others.into_iter().map(|what| cluster_change(at_ms, what)));
         changes
+    }
+
+    /// Follows the leases of a cluster on Kubernetes. Removes a leader from `now` while the address is
+    /// still that of the leader before.
+    fn update_leases(&mut self, cluster: &Cluster, now: &mut WatchedState) {
+        let Some(kubernetes) = &cluster.kubernetes else {
+            return;
+        };
+        self.leases.retain(|name, _| now.znodes.contains_key(name));
+
+        for (name, path) in &now.znodes {
+            let lease = kubernetes.leases.iter().find(|(own, _)| own == path);
+            let watch = self.leases.entry(name.clone()).or_default();
+            let election_id = now.election_ids.get(name).map(String::as_str);
+            watch.update(lease.map(|(_, lease)| lease), election_id);
+            if watch.has_no_leader() {
+                now.leaders.insert(name.clone(), None);
+            }
+        }
     }
 
     /// A new leader publishes one component after the other. To report it with its REST address,
@@ -459,7 +498,7 @@ impl Watcher {
                     since_ms: at_ms,
                     leader: Some(from.clone()),
                 });
-                let reason = self.reason(Some(&from));
+                let reason = self.reason(component, Some(&from));
                 vec![ChangeKind::LeaderLost { from, reason }]
             }
 
@@ -467,7 +506,7 @@ impl Watcher {
                 let lost = self.lost.remove(component);
                 let lost_ms = lost.as_ref().map(|lost| lost.since_ms);
                 let from = lost.and_then(|lost| lost.leader);
-                vec![self.leader_elected(from, to, lost_ms, at_ms)]
+                vec![self.leader_elected(component, from, to, lost_ms, at_ms)]
             }
 
             (Some(from), Some(to)) if from.session != to.session => {
@@ -478,10 +517,10 @@ impl Watcher {
                 if lost_ms.is_some() || self.died_ms(Some(&from)).is_some() {
                     changes.push(ChangeKind::LeaderLost {
                         from: from.clone(),
-                        reason: self.reason(Some(&from)),
+                        reason: self.reason(component, Some(&from)),
                     });
                 }
-                changes.push(self.leader_elected(Some(from), to, lost_ms, at_ms));
+                changes.push(self.leader_elected(component, Some(from), to, lost_ms, at_ms));
                 changes
             }
 
@@ -498,18 +537,24 @@ impl Watcher {
     /// The change for a new leader. `lost_ms` is when fctl saw that the component had no leader.
     fn leader_elected(
         &self,
+        component: &str,
         from: Option<Leader>,
         to: Leader,
         lost_ms: Option<i64>,
         at_ms: i64,
     ) -> ChangeKind {
         let since_ms = self.died_ms(from.as_ref()).or(lost_ms);
+        // A leader has stopped working long before its lease runs out.
+        let unrenewed_ms = self
+            .leases
+            .get(component)
+            .and_then(|lease| lease.unrenewed_ms);
 
         ChangeKind::LeaderElected {
-            reason: self.reason(from.as_ref()),
+            reason: self.reason(component, from.as_ref()),
             from,
             to,
-            without_ms: since_ms.map(|since_ms| at_ms - since_ms),
+            without_ms: since_ms.map(|since_ms| at_ms - since_ms).max(unrenewed_ms),
         }
     }
 
@@ -536,9 +581,11 @@ impl Watcher {
         changes
     }
 
-    fn reason(&self, leader: Option<&Leader>) -> LeaderLossReason {
+    fn reason(&self, component: &str, leader: Option<&Leader>) -> LeaderLossReason {
         if self.died_ms(leader).is_some() {
             LeaderLossReason::Crash
+        } else if let Some(lease) = self.leases.get(component) {
+            LeaderLossReason::Lease(lease.loss)
         } else {
             LeaderLossReason::SessionEnded
         }

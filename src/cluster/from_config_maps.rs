@@ -34,6 +34,7 @@ impl Cluster {
 
         let mut facts = OnKubernetes {
             lease: reader.main_lease(),
+            leases: reader.leases(),
             is_application: reading.is_application(),
             ..OnKubernetes::default()
         };
@@ -119,6 +120,12 @@ impl<'a> MapReader<'a> {
 
     fn main_lease(&self) -> Option<Lease> {
         self.main_map().map(|map| self.lease(map))
+    }
+
+    fn leases(&self) -> Vec<(String, Lease)> {
+        let maps = self.maps.iter();
+        let leases = maps.map(|(map, _)| (self.reading.map_path(map.name()), self.lease(map)));
+        leases.filter(|(_, lease)| lease.record.is_some()).collect()
     }
 
     /// The layouts that fit, oldest first.

@@ -172,6 +172,8 @@ impl Job {
 pub struct OnKubernetes {
     /// The lease of the dispatcher. `None` if its ConfigMap does not exist.
     pub lease: Option<Lease>,
+    /// The lease of each ConfigMap that has one, with the path of the ConfigMap.
+    pub leases: Vec<(String, Lease)>,
     /// True for an application cluster. Its `main()` submits the job at each start, so the job needs
     /// no stored job graph.
     pub is_application: bool,

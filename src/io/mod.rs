@@ -16,6 +16,7 @@ mod progress;
 pub mod rest;
 mod runtime;
 pub mod storage;
+pub mod watch;
 pub mod yarn;
 pub mod zookeeper;
 

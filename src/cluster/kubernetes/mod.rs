@@ -6,6 +6,7 @@
 pub mod config_map;
 pub mod deployment;
 pub mod lease;
+pub mod lease_watch;
 pub mod objects;
 pub mod options;
 pub mod pod;

@@ -3,6 +3,8 @@
 use crate::cli::ClusterRequest;
 use crate::cli::leader::History;
 use crate::cli::shared::LiveArgs;
+use crate::cluster::kubernetes::objects::KubernetesName;
+use crate::cluster::kubernetes::options::CLUSTER_ID_KEY;
 use crate::cluster::namespaces::ends_with_id;
 use crate::cluster::place::ClusterLocation;
 use crate::commands::gather::ClusterAccess;
@@ -117,9 +119,36 @@ fn wanted(args: &History, host: &mut Host<'_>) -> Result<Option<Wanted>, Error> 
     };
 
     let access = ClusterAccess::load(&request, host)?;
+    if access.without_cluster().settings.ha.is_by_kubernetes() {
+        return wanted_on_kubernetes(&access).map(Some);
+    }
     Ok(Some(Wanted::Place(Box::new(
         access.cluster()?.place.clone(),
     ))))
+}
+
+/// The cluster that a configuration names. The API server is not asked: the history must be readable
+/// while it is away.
+fn wanted_on_kubernetes(access: &ClusterAccess) -> Result<Wanted, Error> {
+    let context = access.without_cluster();
+    let option = |key| context.config.get(key).map(|entry| entry.text());
+    let Some(cluster_id) = option(CLUSTER_ID_KEY) else {
+        return Err(Error::usage(
+            format!("{} does not set {CLUSTER_ID_KEY}", context.from),
+            "name the cluster with --cluster NAMESPACE/ID instead of --conf",
+        ));
+    };
+    let namespace = option("kubernetes.namespace").unwrap_or_else(|| "default".to_owned());
+
+    let Some(api) = access.kubernetes.as_ref().and_then(|own| own.api.as_ref()) else {
+        return Ok(Wanted::Namespace(format!("{namespace}/{cluster_id}")));
+    };
+    let name = KubernetesName {
+        namespace,
+        cluster_id,
+    };
+    let place = context.place.clone().on_kubernetes(api.address(), &name);
+    Ok(Wanted::Place(Box::new(place)))
 }
 
 /// The names of the clusters, each once.

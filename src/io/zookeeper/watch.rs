@@ -4,19 +4,18 @@ use super::connect::{self, Purpose};
 use super::failure::ZooKeeperFailure;
 use super::members;
 use super::subtree::subtree;
-use crate::cluster::hosts::PublishedPort;
 use crate::cluster::place::ClusterLocation;
-use crate::cluster::reading::{Member, Rest};
+use crate::cluster::reading::Member;
 use crate::cluster::zookeeper::tree::ZnodeTree;
 use crate::cluster::zookeeper::znode::{Stat, latch_sequence};
 use crate::io::now_ms;
+use crate::io::watch::{Timed, WatchEvent};
 use futures::StreamExt as _;
 use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::sync::mpsc::Sender;
-use tokio::sync::watch::Receiver;
 use tokio::time::Instant;
 use zookeeper_client::{
     AddWatchMode, Client, EventType, OneshotWatcher, PersistentWatcher, SessionState, WatchedEvent,
@@ -29,73 +28,8 @@ const SETTLE: Duration = Duration::from_millis(15);
 const SETTLE_CHECKPOINTS: Duration = Duration::from_secs(1);
 /// The namespace is read at least this often, because an event may be lost.
 const MAX_AGE: Duration = Duration::from_secs(30);
-/// Pause between two attempts to connect, and the shortest between two requests to the leader.
+/// Pause between two attempts to connect.
 const PAUSE: Duration = Duration::from_secs(1);
-
-/// What the listener gets.
-#[derive(Debug)]
-pub enum WatchEvent {
-    /// A session is open.
-    Connected {
-        /// False if the session is the same as before, with a new connection.
-        new_session: bool,
-        /// The state of each ZooKeeper server.
-        members: Vec<Member>,
-    },
-    /// The connection is lost, with the cause. fctl tries to connect until it succeeds.
-    Lost(String),
-    /// The znode with this path was deleted.
-    Deleted(String),
-    /// The current namespace.
-    Read(ZnodeTree),
-    /// The latest answer of the leader's REST API.
-    Rest(Box<Rest>),
-    /// A second has passed.
-    Tick,
-}
-
-/// An event with its time, in milliseconds since 1970.
-pub type Timed = (i64, WatchEvent);
-
-/// Asks the leader's REST API again and again, until the listener is gone. ZooKeeper alone is not
-/// enough: the session of a leader outlives its process. `leader` always has the leader of the last
-/// reading.
-pub async fn poll_leader(
-    leader: Receiver<Option<(String, Vec<PublishedPort>)>>,
-    step_limit: Duration,
-    out: Sender<Timed>,
-) {
-    loop {
-        let start = Instant::now();
-        let current_leader = leader.borrow().clone();
-        if let Some((url, ports)) = current_leader {
-            let rest = crate::io::rest::probe::leader(url, ports, Vec::new(), step_limit).await;
-            let event = (now_ms(), WatchEvent::Rest(Box::new(rest)));
-            if out.send(event).await.is_err() {
-                return;
-            }
-        }
-
-        // A leader that needs long for its answer, because it has thousands of jobs, is asked less
-        // often.
-        tokio::time::sleep((start.elapsed() * 5).clamp(PAUSE, PAUSE * 5)).await;
-        if out.is_closed() {
-            return;
-        }
-    }
-}
-
-/// Sends an event each second, until the listener is gone. The screen needs that to update the ages
-/// that it shows.
-pub async fn tick(out: Sender<Timed>) {
-    let mut seconds = tokio::time::interval(Duration::from_secs(1));
-    loop {
-        seconds.tick().await;
-        if out.send((now_ms(), WatchEvent::Tick)).await.is_err() {
-            return;
-        }
-    }
-}
 
 /// Follows the namespace until the listener is gone. Each step takes at most `step_limit`.
 pub async fn follow(

@@ -3,6 +3,7 @@
 //! Not here: what the ConfigMaps mean, which is in `cluster/kubernetes`.
 
 pub(super) mod find;
+pub(crate) mod follow;
 pub(crate) mod leader;
 pub(super) mod printed;
 pub(crate) mod source;

@@ -86,43 +86,28 @@ pub(crate) fn list(
     timeout: Duration,
 ) -> Result<KubernetesObjects, Error> {
     let (server, namespace) = (api.clone(), namespace.map(str::to_owned));
-    let requests = async move {
-        let namespace = namespace.as_deref();
-        let config_maps = async {
-            (
-                server.list(Resource::ConfigMaps, namespace, None).await,
-                now_ms(),
-            )
-        };
-        futures::join!(
-            config_maps,
-            server.list(Resource::FlinkDeployments, namespace, None)
-        )
-    };
-    let unusable = |reason: String| Error::Unreachable {
-        message: format!("the Kubernetes API server {} cannot be read", api.address()),
-        details: vec![reason],
-        help: "check the API server with kubectl get configmaps".into(),
-    };
+    let requests = async move { list_objects(&server, namespace.as_deref()).await };
+    let answer = runtimes.run(timeout * 4, requests);
+    answer.map_err(|_| unusable(api, "no answer within the time limit".to_owned()))?
+}
 
-    let answers = runtimes.run(timeout * 4, requests);
-    let ((config_maps, own_ms), deployments) =
-        answers.map_err(|_| unusable("no answer within the time limit".to_owned()))?;
-    let config_maps = config_maps?;
-
-    let mut objects = KubernetesObjects::default();
-    let server_ms = config_maps.server_time_ms;
-    let other_ms =
-        server_ms.filter(|ms| ms.saturating_sub(own_ms).saturating_abs() > CLOCK_TOLERANCE_MS);
-    objects.at_ms = other_ms.unwrap_or(own_ms);
-    for item in &config_maps.items {
-        objects.add_config_map(item.get()).map_err(unusable)?;
-    }
+/// The requests of [`list`].
+pub(super) async fn list_objects(
+    api: &ApiServer,
+    namespace: Option<&str>,
+) -> Result<KubernetesObjects, Error> {
+    let (objects, deployments) = futures::join!(
+        list_config_maps(api, namespace, None),
+        api.list(Resource::FlinkDeployments, namespace, None)
+    );
+    let mut objects = objects?;
 
     match deployments {
         Ok(deployments) => {
             for item in &deployments.items {
-                objects.add_deployment(item.get()).map_err(unusable)?;
+                objects
+                    .add_deployment(item.get())
+                    .map_err(|reason| unusable(api, reason))?;
             }
         }
         // The operator is not installed.
@@ -130,4 +115,34 @@ pub(crate) fn list(
         Err(failure) => objects.deployments_unknown = Some(failure.message),
     }
     Ok(objects)
+}
+
+/// Lists only the ConfigMaps, or those of them that have a label such as `app=orders`.
+pub(super) async fn list_config_maps(
+    api: &ApiServer,
+    namespace: Option<&str>,
+    label: Option<&str>,
+) -> Result<KubernetesObjects, Error> {
+    let config_maps = api.list(Resource::ConfigMaps, namespace, label).await?;
+    let own_ms = now_ms();
+
+    let mut objects = KubernetesObjects::default();
+    let server_ms = config_maps.server_time_ms;
+    let other_ms =
+        server_ms.filter(|ms| ms.saturating_sub(own_ms).saturating_abs() > CLOCK_TOLERANCE_MS);
+    objects.at_ms = other_ms.unwrap_or(own_ms);
+    for item in &config_maps.items {
+        objects
+            .add_config_map(item.get())
+            .map_err(|reason| unusable(api, reason))?;
+    }
+    Ok(objects)
+}
+
+fn unusable(api: &ApiServer, reason: String) -> Error {
+    Error::Unreachable {
+        message: format!("the Kubernetes API server {} cannot be read", api.address()),
+        details: vec![reason],
+        help: "check the API server with kubectl get configmaps".into(),
+    }
 }

@@ -8,17 +8,32 @@ use crate::words::{counted, precise, time};
 
 /// For example `03:12:45.120  jm2:8081 leads, after jm1:8081 (it crashed)   2.10 s without a
 /// working leader`. For some changes, the line shows the verdict at that moment.
-pub(super) fn change_text(change: &ClusterChange, verdict: &str) -> String {
+pub(super) fn change_text(
+    change: &ClusterChange,
+    place: &ClusterLocation,
+    verdict: &str,
+) -> String {
     let component = match &change.component {
         Some(component) => format!("{component}: "),
         None => String::new(),
     };
     let time = time(change.at_ms);
     let clock = time.get(11..23).unwrap_or(&time);
-    format!("{clock}  {component}{}", what_text(&change.what, verdict))
+    format!(
+        "{clock}  {component}{}",
+        what_text(&change.what, place, verdict)
+    )
 }
 
-fn what_text(change: &ChangeKind, verdict: &str) -> String {
+/// The service that fctl watches: `ZooKeeper` or `Kubernetes`.
+pub(super) const fn service_text(place: &ClusterLocation) -> &'static str {
+    match place.api_server {
+        Some(_) => "Kubernetes",
+        None => "ZooKeeper",
+    }
+}
+
+fn what_text(change: &ChangeKind, place: &ClusterLocation, verdict: &str) -> String {
     let standby = |id| {
         format!(
             "standby JobManager (ZooKeeper session {})",
@@ -62,7 +77,14 @@ fn what_text(change: &ChangeKind, verdict: &str) -> String {
         ChangeKind::JobAdded { job } => format!("job {job} appeared"),
         ChangeKind::JobRemoved { job } => format!("job {job} is gone"),
         ChangeKind::Disconnected { cause } => {
-            format!("not connected to ZooKeeper: {cause}; fctl tries again")
+            format!(
+                "not connected to {}: {cause}; fctl tries again",
+                service_text(place)
+            )
+        }
+        ChangeKind::Reconnected { unseen_ms, .. } if place.api_server.is_some() => {
+            let unseen = precise(*unseen_ms);
+            format!("connected to Kubernetes again; fctl saw nothing for {unseen}")
         }
         ChangeKind::Reconnected {
             unseen_ms,

@@ -8,6 +8,8 @@ mod only;
 mod raw;
 pub(super) mod text;
 pub(super) mod watch;
+mod watch_history;
+mod watch_source;
 
 use crate::advice::Advice;
 use crate::cli::leader::LeaderStatusArgs;

@@ -1,41 +1,35 @@
 //! `fctl leader status --watch`: follows a cluster, and shows one line for each change.
 
-use super::change_text::{change_line, change_text};
+use super::change_text::{change_line, change_text, service_text};
 use super::only::Only;
 use super::text;
+use super::watch_history::WatchHistory;
+use super::watch_source::{WatchSource, WatchedLeader};
 use crate::cli::leader::LeaderStatusArgs;
 use crate::cli::shared::FindingArgs;
 use crate::cluster::address::rest_url;
-use crate::cluster::changes::{ChangeKind, ClusterChange, LeaderLife, LeaderLossReason, Watcher};
-use crate::cluster::hosts::{self, PublishedPort};
+use crate::cluster::changes::{ChangeKind, ClusterChange, LeaderLife, Watcher};
 use crate::cluster::past::RecentHistory;
 use crate::cluster::reading::{Live, Member, Rest};
-use crate::cluster::zookeeper::tree::ZnodeTree;
-use crate::cluster::zookeeper::znode::session_text;
 use crate::commands::gather::cluster::Reading;
+use crate::commands::gather::kubernetes::source::KubernetesAccess;
 use crate::commands::gather::{ClusterAccess, ClusterArguments, Context};
 use crate::commands::host::{Host, Outcome, history_file};
 use crate::commands::verdict::{self, Verdict};
 use crate::error::{Error, Exit};
 use crate::flink::Version;
-use crate::io::zookeeper::ensemble;
-use crate::io::zookeeper::watch::WatchEvent;
+use crate::io::watch::WatchEvent;
 use crate::io::{self, Runtimes};
-use crate::plan::history::{HistoryEvent, HistoryLine, Who};
 use crate::report::{
     Diagnostic, Format, Report, Severity, Style, error_text, json, mask_and_escape,
 };
 use crate::words::{span, time};
 use std::io::ErrorKind;
 use std::ops::ControlFlow;
-use std::path::PathBuf;
 use tokio::sync::watch::Sender;
 
 /// The most changes that a terminal shows below the table.
 const MOST_CHANGES: usize = 12;
-/// Two users who watch the same cluster see a change at slightly different times. If the times
-/// differ by less than this, in milliseconds, it is the same change, and the history gets it once.
-const SAME_CHANGE_MS: i64 = 10_000;
 
 pub(crate) fn run(
     args: &LeaderStatusArgs,
@@ -50,14 +44,18 @@ pub(crate) fn run(
         ));
     }
 
-    let context = access.cluster()?.clone();
-    let history = history_file(args.audit_log.as_deref(), host.env)?;
-    io::history::prepare(&history)?;
-    let runtimes = Runtimes::new()?;
-
-    // Fails if no ZooKeeper server responds. If that happens later, the watch goes on and shows it.
-    let (location, timeout) = (context.place.clone(), access.timeout);
-    ensemble::ask_members(&runtimes, &location, timeout)?;
+    let context = match access.kubernetes {
+        Some(_) => access.storage()?.clone(),
+        None => access.cluster()?.clone(),
+    };
+    let history = WatchHistory {
+        file: history_file(args.audit_log.as_deref(), host.env)?,
+        place: context.place.clone(),
+        who: io::history::current_user(host.env),
+    };
+    io::history::prepare(&history.file)?;
+    let (runtimes, timeout) = (Runtimes::new()?, access.timeout);
+    let source = WatchSource::open(access, &runtimes)?;
 
     let redraws = host.terminal && args.format == Format::Text;
     let asks_rest = !args.no_rest;
@@ -71,12 +69,13 @@ pub(crate) fn run(
         arguments: access.arguments.clone(),
         context,
         history,
-        who: io::history::current_user(host.env),
+        kubernetes: access.kubernetes.clone(),
         watcher: Watcher::default(),
         members: Vec::new(),
         reading: None,
         leader_sender,
         rest: None,
+        reached_session: None,
         now_ms: 0,
         lost: None,
         verdict: Verdict::default(),
@@ -94,17 +93,13 @@ pub(crate) fn run(
         args.r#for,
         move |out| async move {
             if redraws {
-                tokio::spawn(io::zookeeper::watch::tick(out.clone()));
+                tokio::spawn(io::watch::tick(out.clone()));
             }
             if asks_rest {
-                tokio::spawn(io::zookeeper::watch::poll_leader(
-                    leader_receiver,
-                    timeout,
-                    out.clone(),
-                ));
+                let ask = move |leader: WatchedLeader| leader.ask(timeout);
+                tokio::spawn(io::watch::poll_leader(leader_receiver, ask, out.clone()));
             }
-            let session_timeout = ensemble::session_timeout(&location);
-            io::zookeeper::watch::follow(location, timeout, session_timeout, out).await;
+            source.follow(timeout, out).await;
         },
         |(at_ms, event)| screen.handle(at_ms, event, host),
     );
@@ -124,20 +119,22 @@ struct Screen {
     flink_version: Option<Version>,
     arguments: ClusterArguments,
     context: Context,
-    history: PathBuf,
-    who: Who,
+    history: WatchHistory,
+    kubernetes: Option<KubernetesAccess>,
 
     watcher: Watcher,
     members: Vec<Member>,
-    /// The last reading of the znodes.
+    /// The last reading of the znodes or ConfigMaps.
     reading: Option<Reading>,
     /// Tells the task that asks the REST API which JobManager is the leader.
-    leader_sender: Sender<Option<(String, Vec<PublishedPort>)>>,
+    leader_sender: Sender<Option<WatchedLeader>>,
     /// The last answer of the leader's REST API.
     rest: Option<Rest>,
+    /// The last leader whose REST API has answered without an error.
+    reached_session: Option<i64>,
     /// The time of the last event, in milliseconds since 1970.
     now_ms: i64,
-    /// Since when ZooKeeper is not connected, and why.
+    /// Since when ZooKeeper or Kubernetes is not connected, and why.
     lost: Option<(i64, String)>,
 
     verdict: Verdict,
@@ -218,24 +215,65 @@ impl Screen {
                 self.lost.get_or_insert((at_ms, cause));
             }
             WatchEvent::Tick => {}
-            WatchEvent::Rest(rest) => {
-                // If another JobManager leads by now, the answer is out of date.
-                if let Some(session) = self.leader_session(&rest.url) {
-                    changes.extend(self.watcher.update_pulse(&rest, session, at_ms));
-                    changes.extend(self.watcher.update_task_managers(&rest, session, at_ms));
-                    self.rest = Some(*rest);
-                }
-            }
+            WatchEvent::Rest(rest) => changes = self.store_answer(*rest, at_ms),
             WatchEvent::Deleted(path) => self.watcher.znode_deleted(&path, at_ms),
             WatchEvent::Read(tree) => {
-                let reading = self.reading_from(tree, at_ms);
-                changes = self.watcher.update(&reading.cluster, at_ms);
-                self.leader_sender
-                    .send_replace(hosts::leader(&reading.cluster));
-                self.reading = Some(reading);
+                let live = Live {
+                    members: self.members.clone(),
+                    tree,
+                    ..self.empty_live(at_ms)
+                };
+                changes = self.store_reading(live, at_ms);
+            }
+            WatchEvent::ConfigMaps(reading, read_ms) => {
+                self.lost = None;
+                changes.extend(self.watcher.connected(false, at_ms));
+                let mut live = self.empty_live(read_ms);
+                live.set_kubernetes(*reading);
+                changes.extend(self.store_reading(live, at_ms));
             }
         }
         changes
+    }
+
+    fn empty_live(&self, at_ms: i64) -> Live {
+        Live::empty(at_ms, self.context.place.clone(), self.context.deployment)
+    }
+
+    /// Stores a reading, and returns the changes since the last one. Other events add what REST says.
+    fn store_reading(&mut self, live: Live, at_ms: i64) -> Vec<ClusterChange> {
+        let reading = Reading::of(live, self.context.clone(), self.flink_version);
+        let changes = self.watcher.update(&reading.cluster, at_ms);
+        let leader = WatchedLeader::of(&reading, self.kubernetes.as_ref());
+        self.leader_sender.send_replace(leader);
+        self.reading = Some(reading);
+        changes
+    }
+
+    /// Stores an answer of the leader's REST API, and returns the changes since the last one.
+    fn store_answer(&mut self, mut rest: Rest, at_ms: i64) -> Vec<ClusterChange> {
+        // If another JobManager leads by now, the answer is out of date.
+        let Some(session) = self.leader_session(&rest.url) else {
+            return Vec::new();
+        };
+
+        if rest.error.is_none() {
+            self.reached_session = Some(session);
+        } else if self.kubernetes.is_some() && self.lost.is_some() {
+            // The way to the leader may lead through the API server.
+            return Vec::new();
+        } else if self.kubernetes.is_some()
+            && self.reached_session == Some(session)
+            && rest.login_help.is_some()
+        {
+            // fctl had a way to this leader, so a forwarded port would not help.
+            (rest.alive, rest.login_help, rest.help_command) = (false, None, None);
+        }
+
+        let pulse = self.watcher.update_pulse(&rest, session, at_ms);
+        let task_managers = self.watcher.update_task_managers(&rest, session, at_ms);
+        self.rest = Some(rest);
+        pulse.into_iter().chain(task_managers).collect()
     }
 
     /// The ZooKeeper session of the leader. `None` if the leader's REST API has another URL.
@@ -244,16 +282,6 @@ impl Screen {
         let published = cluster.component("rest_server")?;
         let published_url = rest_url(&published.info.as_ref()?.address)?;
         published.owner.filter(|_| published_url == url)
-    }
-
-    /// Makes a reading from a tree of znodes. Other events add what REST says.
-    fn reading_from(&self, tree: ZnodeTree, at_ms: i64) -> Reading {
-        let live = Live {
-            members: self.members.clone(),
-            tree,
-            ..Live::empty(at_ms, self.context.place.clone(), self.context.deployment)
-        };
-        Reading::of(live, self.context.clone(), self.flink_version)
     }
 
     /// Updates the last reading, and returns the findings about it.
@@ -274,7 +302,10 @@ impl Screen {
         let Some(reading) = &mut self.reading else {
             return;
         };
-        reading.live.at_ms = self.now_ms.max(reading.live.at_ms);
+        // Kubernetes is read each second, and its time may be that of the API server.
+        if self.kubernetes.is_none() {
+            reading.live.at_ms = self.now_ms.max(reading.live.at_ms);
+        }
 
         // The pulse says whether the leader's REST API responds. That of an earlier leader does not
         // count.
@@ -324,16 +355,20 @@ impl Screen {
         }
 
         for change in changes {
-            let change = &self.with_reason(change);
+            let change = &self.history.with_reason(change);
             let text = match self.format {
                 Format::Jsonl => json::masked_json(&change_line(change, &self.context.place, None)),
-                _ => mask_and_escape(&change_text(change, &self.verdict.line)),
+                _ => mask_and_escape(&change_text(
+                    change,
+                    &self.context.place,
+                    &self.verdict.line,
+                )),
             };
             self.write_line(text, host)?;
 
             // The user sees the change first. A full disk must not end the watch during a failover.
             if change.is_leadership()
-                && let Err(error) = self.record(change)
+                && let Err(error) = self.history.record(change)
                 && !self.has_warned
             {
                 self.has_warned = true;
@@ -395,58 +430,6 @@ impl Screen {
         has_restarted
     }
 
-    /// The same change. If the history has a switchover shortly before it, that becomes the reason.
-    fn with_reason(&self, change: &ClusterChange) -> ClusterChange {
-        let mut change = change.clone();
-        let (ChangeKind::LeaderLost { reason, .. } | ChangeKind::LeaderElected { reason, .. }) =
-            &mut change.what
-        else {
-            return change;
-        };
-        if *reason != LeaderLossReason::SessionEnded {
-            return change;
-        }
-
-        let history = io::history::read(&self.history).ok().flatten();
-        let entries = history.unwrap_or_default().entries;
-        let mut newest_first = entries.iter().rev().map(|entry| &entry.line);
-        let begun = newest_first.find(|line| {
-            line.event == Some(HistoryEvent::SwitchoverBegun) && line.is_of(&self.context.place)
-        });
-        if begun.is_some_and(|line| line.caused_change_at(change.at_ms)) {
-            *reason = LeaderLossReason::Switchover;
-        }
-        change
-    }
-
-    /// Writes a change of the leader into the history, unless another user who watches has already
-    /// done so.
-    fn record(&self, change: &ClusterChange) -> Result<(), Error> {
-        let place = &self.context.place;
-        let (event, session_id) = match &change.what {
-            ChangeKind::LeaderElected { to, .. } => (HistoryEvent::LeaderElected, to.session),
-            ChangeKind::LeaderLost { from, .. } => (HistoryEvent::LeaderLost, from.session),
-            _ => return Ok(()),
-        };
-        let session = session_text(session_id);
-
-        let is_same = |line: &HistoryLine| {
-            let leader = match event {
-                HistoryEvent::LeaderElected => &line.to,
-                _ => &line.from,
-            };
-            let line_session = leader.as_ref().and_then(|leader| leader.session.as_ref());
-            let line_ms = line.at_ms();
-            line.event.as_ref() == Some(&event)
-                && line.is_of(place)
-                && line.component == change.component
-                && line_session == Some(&session)
-                && line_ms.is_some_and(|ms| (ms - change.at_ms).abs() < SAME_CHANGE_MS)
-        };
-        let line = change_line(change, place, Some(&self.who));
-        io::history::append_once(&self.history, &line, is_same)
-    }
-
     /// Draws the table from the top of the screen, and the last changes below it.
     fn redraw(&mut self, findings: &[Diagnostic], host: &mut Host<'_>) -> Result<(), Error> {
         let Some(reading) = &self.reading else {
@@ -481,7 +464,7 @@ impl Screen {
         Ok(())
     }
 
-    /// The table as text. If ZooKeeper is not connected, a line above the table says so.
+    /// The table as text. If fctl is not connected, a line above the table says so.
     fn table(&self, reading: &Reading, findings: &[Diagnostic]) -> Result<String, Error> {
         let footer = text::footer(reading, self.flink_version, self.verbose);
         let time = time(self.now_ms);
@@ -499,8 +482,9 @@ impl Screen {
         let mut table = String::new();
         if let Some((since_ms, cause)) = &self.lost {
             let lost = span(self.now_ms - since_ms);
+            let service = service_text(&self.context.place);
             let text = format!(
-                "NOT CONNECTED to ZooKeeper for {lost}: {cause}. The data below is from before."
+                "NOT CONNECTED to {service} for {lost}: {cause}. The data below is from before."
             );
             table = format!("{}\n\n", mask_and_escape(&text));
         }

@@ -8,7 +8,7 @@ use crate::error::Error;
 use crate::flink::version::Version;
 use crate::io::apply::session::news::{StepDown, SwitchoverNews, SwitchoverStep, TimedNews};
 use crate::io::apply::switchover;
-use crate::io::zookeeper::watch::WatchEvent;
+use crate::io::watch::WatchEvent;
 use crate::io::{Runtimes, SpeakerEvent};
 use crate::plan::switchover::outcome::{RefusalReason, SwitchoverEnd, SwitchoverResult};
 use crate::plan::switchover::progress::{SwitchoverEvent, SwitchoverGoals, SwitchoverProgress};

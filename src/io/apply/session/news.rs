@@ -3,7 +3,7 @@
 use super::checkpoints;
 use crate::cluster::reading::Member;
 use crate::io::now_ms;
-use crate::io::zookeeper::watch::WatchEvent;
+use crate::io::watch::WatchEvent;
 use crate::plan::switchover::Queue;
 use crate::plan::switchover::progress::RestNow;
 use std::fmt;

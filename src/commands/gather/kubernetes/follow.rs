@@ -1,0 +1,96 @@
+//! Reads a cluster on Kubernetes again and again, for `--watch`.
+//!
+//! A lease runs out without any change of its ConfigMap, so the events of the API server would not
+//! be enough. Lists also need no right besides those of `fctl status`.
+
+use super::source::{list_config_maps, list_objects};
+use crate::cluster::kubernetes::objects::KubernetesName;
+use crate::cluster::kubernetes::reading::KubernetesReading;
+use crate::error::Error;
+use crate::io::kubernetes::ApiServer;
+use crate::io::now_ms;
+use crate::io::watch::{Timed, WatchEvent};
+use std::time::Duration;
+use tokio::sync::mpsc::Sender;
+use tokio::time::Instant;
+
+/// The pause between two readings.
+const PAUSE: Duration = Duration::from_secs(1);
+/// How often the FlinkDeployment, the configuration and ConfigMaps without labels are read again.
+const FULL_READING_INTERVAL: Duration = Duration::from_secs(30);
+
+/// Sends the `first` reading with its time, and then a new one about each second, until the listener
+/// is gone. Each request takes at most `step_limit`.
+pub(crate) async fn follow(
+    api: ApiServer,
+    first: (KubernetesReading, i64),
+    step_limit: Duration,
+    out: Sender<Timed>,
+) {
+    let (reading, at_ms) = first;
+    let mut event = WatchEvent::ConfigMaps(Box::new(reading.clone()), at_ms);
+    let mut follower = Follower {
+        api,
+        name: KubernetesName {
+            namespace: reading.namespace.clone(),
+            cluster_id: reading.cluster_id.clone(),
+        },
+        reading,
+        last_full_reading: Instant::now(),
+    };
+
+    while out.send((now_ms(), event)).await.is_ok() {
+        tokio::time::sleep(PAUSE).await;
+        let answer = tokio::select! {
+            answer = tokio::time::timeout(step_limit * 4, follower.read()) => answer,
+            () = out.closed() => return,
+        };
+        event = match answer {
+            Ok(Ok(at_ms)) => WatchEvent::ConfigMaps(Box::new(follower.reading.clone()), at_ms),
+            Ok(Err(error)) => WatchEvent::Lost(error.to_string()),
+            Err(_) => WatchEvent::Lost("no answer within the time limit".to_owned()),
+        };
+    }
+}
+
+struct Follower {
+    api: ApiServer,
+    name: KubernetesName,
+    /// The last reading.
+    reading: KubernetesReading,
+    last_full_reading: Instant,
+}
+
+impl Follower {
+    /// Updates the reading, and returns its time in milliseconds since 1970.
+    async fn read(&mut self) -> Result<i64, Error> {
+        let namespace = Some(self.name.namespace.as_str());
+        if self.last_full_reading.elapsed() < FULL_READING_INTERVAL {
+            let label = self.common_label();
+            let objects = list_config_maps(&self.api, namespace, label.as_deref()).await?;
+            let maps = objects.reading(&self.name).config_maps;
+
+            // A ConfigMap that is not listed any more may only have lost its label.
+            let mut known = self.reading.config_maps.iter();
+            if known.all(|known| maps.iter().any(|map| map.name() == known.name())) {
+                self.reading.config_maps = maps;
+                return Ok(objects.at_ms);
+            }
+        }
+
+        let objects = list_objects(&self.api, namespace).await?;
+        self.last_full_reading = Instant::now();
+        self.reading = KubernetesReading {
+            context: self.reading.context.take(),
+            ..objects.reading(&self.name)
+        };
+        Ok(objects.at_ms)
+    }
+
+    /// `app=ID`, if the cluster has ConfigMaps and all of them have this label.
+    fn common_label(&self) -> Option<String> {
+        let (maps, id) = (&self.reading.config_maps, &self.name.cluster_id);
+        let is_common = !maps.is_empty() && maps.iter().all(|map| map.has_labels_of(id));
+        is_common.then(|| format!("app={id}"))
+    }
+}
