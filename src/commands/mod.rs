@@ -13,6 +13,7 @@ mod gather;
 pub mod host;
 mod leader;
 mod recovery;
+mod redeploy;
 mod restart;
 mod snapshot;
 mod status;

@@ -4,8 +4,9 @@
 
 use super::gather::start_points::{self, KnownJob};
 use super::gather::storage::StorageReading;
-use super::gather::{ClusterAccess, Context};
+use super::gather::{ClusterAccess, Context, operator_start_points};
 use super::host::Host;
+use super::redeploy::Redeploy;
 use crate::advice::Advice;
 use crate::cluster::jobs::{JobProblemKind, job_problems};
 use crate::cluster::reading::{CheckpointRetention, RestJob};
@@ -33,6 +34,8 @@ pub(crate) struct JobRestart {
     pub(crate) submission: Submission,
     /// `None` if there is no checkpoint that can be used.
     pub(crate) command: Option<StartCommand>,
+    /// `Some` if the job is started again by a patch of a known FlinkDeployment.
+    pub(crate) redeploy: Option<Redeploy>,
 }
 
 impl JobRestart {
@@ -59,6 +62,18 @@ impl JobRestart {
             points,
             submission,
             command,
+            redeploy: None,
+        }
+    }
+
+    /// The same job, started by a patch of its FlinkDeployment.
+    fn by_operator(self, redeploy: &Redeploy) -> Self {
+        let latest = self.points.latest.as_ref();
+        Self {
+            submission: Submission::Operator,
+            command: latest.map(|latest| redeploy.command(&latest.path)),
+            redeploy: Some(redeploy.clone()),
+            ..self
         }
     }
 
@@ -68,10 +83,12 @@ impl JobRestart {
         left_out.find(|left_out| !left_out.is_broken)
     }
 
-    /// True if the job runs, by what the leader says.
+    /// True if the job runs, by what the leader or the operator says.
     fn is_running(&self) -> bool {
         let rest_job = self.known.rest.as_ref();
+        let redeploy = self.redeploy.as_ref();
         rest_job.is_some_and(|job| !job.has_ended())
+            || redeploy.is_some_and(|own| own.is_running(&self.known, &self.points))
     }
 
     /// True if the next leader starts the job by itself.
@@ -94,6 +111,9 @@ impl JobRestart {
 
     /// What to do, with the command. `None` if there is no checkpoint.
     pub(crate) fn advice(&self) -> Option<Advice> {
+        if let Some(redeploy) = &self.redeploy {
+            return redeploy.advice(&self.known, &self.points, self.is_taken_over());
+        }
         let command = self.command.as_ref()?;
         if self.is_running() {
             let id = self.points.job_id.as_deref().unwrap_or("ID");
@@ -149,6 +169,7 @@ impl JobRestart {
         };
         let note = match command.note.as_str() {
             "" => String::new(),
+            note if self.redeploy.is_some() => format!(" {note}"),
             note => format!(", {note}"),
         };
         let text = format!(
@@ -166,8 +187,13 @@ impl JobRestart {
     fn no_checkpoint(&self) -> NoCheckpoint {
         let name = &self.name;
         if let Some(unchecked) = self.unchecked() {
+            // On Kubernetes, the reason is seldom a missing permission.
+            let help = match self.redeploy {
+                Some(_) => "",
+                None => "; run fctl as a user who may read it",
+            };
             return NoCheckpoint::unknown(format!(
-                "fctl cannot tell whether {name} has a checkpoint that can be used: {}: {}; run fctl as a user who may read it",
+                "fctl cannot tell whether {name} has a checkpoint that can be used: {}: {}{help}",
                 unchecked.path, unchecked.reason
             ));
         }
@@ -246,7 +272,10 @@ pub(crate) fn find(
     submission: Option<Submission>,
     host: &Host<'_>,
 ) -> Result<Restarts, Error> {
-    let mut found = start_points::of_jobs(access, recovery, jobs, host)?;
+    let mut found = match start_points::job_deployment(recovery) {
+        Some(own) => operator_start_points::of_deployment(access, recovery, own, jobs, host),
+        None => start_points::of_jobs(access, recovery, jobs, host)?,
+    };
     let mut all_points = std::mem::take(&mut found.jobs);
     let found_ids: Vec<_> = all_points.iter().filter_map(|p| p.job_id.clone()).collect();
     let others = jobs.keys().filter(|id| !found_ids.contains(id));
@@ -261,13 +290,24 @@ pub(crate) fn find(
     let context = reading.map(|reading| &reading.context);
     let context = context.unwrap_or_else(|| access.without_cluster());
     let version = access.flink_version.or_else(|| running_version(recovery));
+    let redeploy = Redeploy::of(recovery, (host.now)());
+    let redeploy = redeploy.filter(|_| submission.is_none_or(|own| own == Submission::Operator));
 
     let restart = |points: JobStartPoints| {
         let id = points.job_id.as_ref();
         let known = id.and_then(|id| jobs.get(id)).cloned().unwrap_or_default();
         let submission =
             submission.unwrap_or_else(|| detect_submission(context, known.name.as_deref()));
-        JobRestart::new(known, points, submission, version)
+        let mut restart = JobRestart::new(known, points, submission, version);
+        if let Some(deployment) =
+            start_points::job_deployment(recovery).filter(|_| restart.name.is_empty())
+        {
+            restart.name.clone_from(&deployment.name);
+        }
+        match &redeploy {
+            Some(redeploy) => restart.by_operator(redeploy),
+            None => restart,
+        }
     };
     Ok(Restarts {
         jobs: all_points.into_iter().map(restart).collect(),
@@ -344,6 +384,9 @@ pub(crate) fn add_to_repair(
 
 /// The command that starts a job of this cluster from a checkpoint.
 pub(crate) fn start_command(recovery: &StorageReading, job_id: &str, path: &str) -> StartCommand {
+    if let Some(redeploy) = Redeploy::of(recovery, recovery.at_ms) {
+        return redeploy.command(path);
+    }
     let reading = recovery.reading.as_ref();
     let name = reading.and_then(|reading| Some(reading.rest_job(job_id)?.name.as_str()));
     let submission = reading.map_or(Submission::Run, |reading| {

@@ -80,15 +80,26 @@ impl StartCommand {
     }
 
     fn for_operator(path: &str) -> Self {
-        let path = serde_json::Value::from(path);
-        let patch = format!(
-            r#"{{"spec":{{"job":{{"initialSavepointPath":{path},"savepointRedeployNonce":NUMBER}}}}}}"#
-        );
+        let patch = job_patch_text(&redeploy_fields_text(path, "NUMBER"));
         Self {
-            line: format!("kubectl patch flinkdeployment NAME --type merge -p {}", quoted(&patch)),
+            line: format!("kubectl patch flinkdeployment NAME {patch}"),
             note: "type this with a NUMBER that the field did not have before (operator 1.8 or newer; with an older one, delete the FlinkDeployment and create it again with initialSavepointPath)".to_owned(),
         }
     }
+}
+
+/// The arguments of `kubectl patch` that set fields of `spec.job`:
+/// `--type merge -p '{"spec":{"job":{"state":"running"}}}'`.
+pub fn job_patch_text(fields: &str) -> String {
+    let patch = format!(r#"{{"spec":{{"job":{{{fields}}}}}}}"#);
+    format!("--type merge -p {}", quoted(&patch))
+}
+
+/// `"initialSavepointPath":"s3://b/chk-3","savepointRedeployNonce":7`. Both belong into one patch: a
+/// new nonce alone starts the job from the path before.
+pub fn redeploy_fields_text(path: &str, nonce: &str) -> String {
+    let path = serde_json::Value::from(path);
+    format!(r#""initialSavepointPath":{path},"savepointRedeployNonce":{nonce}"#)
 }
 
 #[cfg(test)]

@@ -1,9 +1,12 @@
 //! A FlinkDeployment of the Flink Kubernetes operator.
 
 use super::options::{ClusterOptions, is_taken};
+use super::state_snapshot::{NamedState, StateSnapshot};
 use crate::flink::Version;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 /// The part of a FlinkDeployment that fctl uses. Its name is the cluster-id.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -30,6 +33,12 @@ pub struct OperatorDeployment {
     /// The savepoint or checkpoint with which the operator last stopped the job, else its latest
     /// savepoint.
     pub savepoint: Option<String>,
+    /// The savepoints of `status.jobStatus.savepointInfo`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub savepoint_history: Vec<NamedState>,
+    /// `status.jobStatus.startTime`, in milliseconds since 1970.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub started_ms: Option<i64>,
     /// `Argo CD` or `Flux`, if one of them applies the object from Git.
     pub applied_by: Option<String>,
     /// `spec.flinkConfiguration`. It may have secrets, so it is not recorded.
@@ -62,6 +71,8 @@ impl OperatorDeployment {
             job_state: text(&job_status["state"]),
             error: text(&object["status"]["error"]).map(|error| error_message(&error)),
             savepoint: savepoint.filter(|path| path != LAST_STATE_PATH),
+            savepoint_history: NamedState::of_savepoint_info(&job_status["savepointInfo"]),
+            started_ms: text(&job_status["startTime"]).and_then(|ms| ms.parse().ok()),
             applied_by: applied_by(metadata).map(str::to_owned),
             options,
         }
@@ -83,6 +94,44 @@ impl OperatorDeployment {
 
     pub fn has_finished(&self) -> bool {
         self.job_state.as_deref() == Some("FINISHED")
+    }
+
+    /// The savepoints and checkpoints that the status and `snapshots` name, the latest first.
+    pub fn named_states(&self, snapshots: &[StateSnapshot]) -> Vec<NamedState> {
+        let is_own =
+            |own: &&StateSnapshot| own.namespace == self.namespace && own.deployment == self.name;
+        let of_snapshots = snapshots.iter().filter(is_own).map(|own| own.state.clone());
+        let of_upgrade = self.savepoint.clone().map(|path| NamedState {
+            path,
+            completed_ms: None,
+        });
+
+        let all = self.savepoint_history.iter().cloned().chain(of_snapshots);
+        let mut paths = BTreeSet::from([LAST_STATE_PATH.to_owned(), String::new()]);
+        let mut states: Vec<NamedState> = all.chain(of_upgrade).collect();
+        states.retain(|state| paths.insert(state.path.clone()));
+        states.sort_by_key(|state| {
+            Reverse(
+                state
+                    .completed_ms
+                    .or_else(|| self.guess_time_ms(&state.path)),
+            )
+        });
+        states
+    }
+
+    /// Where the savepoint of an upgrade belongs among the others. The status has no time for it: the
+    /// job has ended with it, or was started from it.
+    fn guess_time_ms(&self, path: &str) -> Option<i64> {
+        let is_of_job = self.job_id.as_deref().is_some_and(|id| {
+            let name = id.get(..6).map(|start| format!("/savepoint-{start}-"));
+            path.contains(id) || name.is_some_and(|name| path.contains(&name))
+        });
+        if is_of_job {
+            Some(i64::MAX)
+        } else {
+            self.started_ms
+        }
     }
 
     pub fn version(&self) -> Option<Version> {

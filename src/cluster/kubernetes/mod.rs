@@ -12,3 +12,4 @@ pub mod options;
 pub mod pod;
 pub mod pointer;
 pub mod reading;
+pub mod state_snapshot;

@@ -5,9 +5,9 @@ use super::config_map::ConfigMap;
 use super::deployment::OperatorDeployment;
 use super::options::{self, CLUSTER_ID_KEY, ClusterOptions};
 use super::reading::{ConfigurationMap, KubernetesReading};
+use super::state_snapshot::StateSnapshot;
 use crate::config::secrets;
 use serde::Deserialize;
-use serde_json::Value;
 use serde_json::value::RawValue;
 use std::collections::BTreeSet;
 
@@ -35,8 +35,8 @@ pub struct KubernetesObjects {
     deployments: Vec<OperatorDeployment>,
     /// Why the FlinkDeployments are not known. `None` if they are.
     pub deployments_unknown: Option<String>,
-    /// The FlinkStateSnapshots in the output of `kubectl`.
-    pub state_snapshots: Vec<Value>,
+    /// The completed FlinkStateSnapshots in the output of `kubectl`.
+    pub state_snapshots: Vec<StateSnapshot>,
     /// When they were read, in milliseconds since 1970.
     pub at_ms: i64,
 }
@@ -79,7 +79,9 @@ impl KubernetesObjects {
             } {
                 "ConfigMap" => objects.add_config_map(item)?,
                 "FlinkDeployment" => objects.add_deployment(item)?,
-                "FlinkStateSnapshot" => objects.state_snapshots.push(parse(item)?),
+                "FlinkStateSnapshot" => objects
+                    .state_snapshots
+                    .extend(StateSnapshot::read(&parse(item)?)),
                 _ => {}
             }
         }

@@ -56,10 +56,11 @@ pub struct StartPoint {
     pub path: String,
     pub is_savepoint: bool,
     pub id: Option<i64>,
-    /// When it was completed, by the clock of the storage, in milliseconds since 1970.
+    /// When it was completed, by the clock of the storage, in milliseconds since 1970. 0 if that
+    /// is not known.
     pub completed_ms: i64,
     /// What its `_metadata` says; every file that it names exists. `None` for a checkpoint of a
-    /// recorded cluster, whose files cannot be checked.
+    /// recorded cluster or in a storage that fctl cannot open.
     pub metadata: Option<CheckpointMetadata>,
 }
 

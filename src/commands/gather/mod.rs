@@ -29,6 +29,7 @@ mod load;
 mod locate;
 mod login;
 mod neighbours;
+pub(crate) mod operator_start_points;
 mod project;
 pub(crate) mod read_store;
 mod readers;

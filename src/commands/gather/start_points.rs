@@ -4,6 +4,7 @@ use super::cluster::Reading;
 use super::read_store::path_defaults;
 use super::storage::StorageReading;
 use super::{ClusterAccess, Context};
+use crate::cluster::kubernetes::deployment::OperatorDeployment;
 use crate::cluster::reading::{CheckpointRetention, RestJob};
 use crate::cluster::storage::forecast::TakeoverOutcome;
 use crate::cluster::storage::location::PathDefaults;
@@ -42,6 +43,14 @@ pub(crate) struct KnownJob {
     pub(crate) stored_checkpoint: Option<i64>,
     /// What happens when the next leader takes over the job. `None` if the HA data was not read.
     pub(crate) takeover: Option<TakeoverOutcome>,
+    /// The savepoints and checkpoints that the Kubernetes operator names for it.
+    pub(crate) named_paths: Vec<String>,
+}
+
+/// The FlinkDeployment of the cluster, if it has a job.
+pub(crate) fn job_deployment(recovery: &StorageReading) -> Option<&OperatorDeployment> {
+    let kubernetes = recovery.reading.as_ref()?.live.kubernetes.as_ref()?;
+    kubernetes.deployment.as_ref().filter(|own| own.has_job)
 }
 
 /// The jobs of a cluster, by their id.
@@ -60,6 +69,7 @@ pub(crate) fn known_jobs(recovery: &StorageReading) -> BTreeMap<String, KnownJob
             is_stored: reading.cluster.starts_job(stored),
             stored_checkpoint: stored.latest_checkpoint_id(),
             takeover: forecasts.find(|f| f.job == stored.id).map(|f| f.outcome),
+            named_paths: Vec::new(),
         };
         jobs.insert(stored.id.clone(), known);
     }
@@ -69,6 +79,14 @@ pub(crate) fn known_jobs(recovery: &StorageReading) -> BTreeMap<String, KnownJob
         let known = jobs.entry(rest_job.id.clone()).or_default();
         known.name = Some(rest_job.words().to_owned());
         known.rest = Some(rest_job.clone());
+    }
+
+    // The FlinkDeployment still knows its job when the HA data is gone.
+    if let Some(deployment) = job_deployment(recovery)
+        && let Some(id) = &deployment.job_id
+    {
+        let known = jobs.entry(id.clone()).or_default();
+        known.name.get_or_insert_with(|| deployment.name.clone());
     }
     jobs
 }
@@ -115,6 +133,7 @@ pub(crate) fn of_jobs(
         let store = recovery.store.as_ref();
         let by_pointer = store.and_then(|store| best_retained(&recovery.check, store, id));
         let paths = by_rest.chain(by_pointer.map(|retained| retained.checkpoint));
+        let paths = paths.chain(job.named_paths.clone());
         let paths = paths.filter(|path| is_absolute(path));
         known.extend(paths.map(|path| (id.clone(), path)));
     }
@@ -156,7 +175,11 @@ fn checkpoint_parts(path: &str) -> Option<(&str, &str)> {
 
 /// What a recorded cluster says of a job. Its files cannot be checked any more. `None` if Flink has
 /// deleted them.
-fn recorded(recovery: &StorageReading, job_id: &str, known: &KnownJob) -> Option<JobStartPoints> {
+pub(super) fn recorded(
+    recovery: &StorageReading,
+    job_id: &str,
+    known: &KnownJob,
+) -> Option<JobStartPoints> {
     let is_deleted = |rest_job: &RestJob| match rest_job.retention {
         Some(CheckpointRetention::DeletedAtEnd) => rest_job.has_ended(),
         Some(CheckpointRetention::DeletedOnCancel) => rest_job.state == "CANCELED",

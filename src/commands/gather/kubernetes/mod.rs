@@ -7,3 +7,4 @@ pub(crate) mod follow;
 pub(crate) mod leader;
 pub(super) mod printed;
 pub(crate) mod source;
+pub(super) mod state_snapshots;

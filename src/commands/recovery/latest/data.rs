@@ -34,13 +34,14 @@ fn start_point(latest: &StartPoint, now_ms: i64) -> Value {
     let metadata = latest.metadata.as_ref();
     let writers = metadata.and_then(|metadata| metadata::writers(metadata.format));
     let properties = metadata.and_then(|metadata| metadata.properties);
+    let completed_ms = Some(latest.completed_ms).filter(|ms| *ms != 0);
 
     json!({
         "path": latest.path,
         "kind": if latest.is_savepoint { "savepoint" } else { "checkpoint" },
         "id": latest.id,
-        "completed": time(latest.completed_ms),
-        "age_ms": now_ms.saturating_sub(latest.completed_ms),
+        "completed": completed_ms.map(time),
+        "age_ms": completed_ms.map(|ms| now_ms.saturating_sub(ms)),
         "checked": metadata.is_some(),
         "bytes": metadata.map(CheckpointMetadata::size),
         "files": metadata.map(|metadata| metadata.files.len()),

@@ -114,7 +114,19 @@ fn of_cluster(
     };
     let mut jobs = start_points::known_jobs(&recovery);
     leave_out_old_runs(&mut jobs, args.job.as_deref());
-    let restarts = restart::find(access, &recovery, &jobs, args.submit, host)?;
+    let mut restarts = restart::find(access, &recovery, &jobs, args.submit, host)?;
+
+    // The operator gives the job a new id at most deployments. The state may be that of an earlier id.
+    let has_nothing = |job: &JobRestart| job.points.latest.is_none() && job.advice().is_none();
+    let has_deployment = start_points::job_deployment(&recovery).is_some();
+    if has_deployment && !jobs.is_empty() && restarts.jobs.iter().all(has_nothing) {
+        let mut others = restart::find(access, &recovery, &BTreeMap::new(), args.submit, host)?;
+        others.jobs.retain(|job| job.points.latest.is_some());
+        if !others.jobs.is_empty() {
+            restarts = others;
+        }
+    }
+
     if let Some(error) = error {
         // The error of ZooKeeper is the reason why no job was found.
         if restarts.jobs.is_empty() {
@@ -128,7 +140,13 @@ fn of_cluster(
         });
     }
     if restarts.jobs.is_empty() {
-        let fact = "the cluster has no job, and its directories have no checkpoint";
+        let fact = if access.recording.is_some() && access.kubernetes.is_some() {
+            "the output of kubectl names no job; with the operator, get configmaps,flinkdeployments,flinkstatesnapshots"
+        } else if restarts.found.unlisted.is_empty() {
+            "the cluster has no job, and its directories have no checkpoint"
+        } else {
+            "the cluster has no job, and not all of its directories could be searched"
+        };
         return Err(nothing_found(fact, None));
     }
 

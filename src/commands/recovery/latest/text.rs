@@ -6,7 +6,7 @@ use crate::cluster::storage::start_points::{LeftOut, StartPoint};
 use crate::commands::restart::JobRestart;
 use crate::report::screen::{Paragraph, Screen};
 use crate::report::{Report, Severity};
-use crate::words::{counted, size, span};
+use crate::words::{counted, quoted, size, span};
 
 /// The most jobs on a terminal. A pipe gets all.
 const MOST_JOBS: usize = 10;
@@ -29,12 +29,12 @@ pub(super) fn add(report: &mut Report, jobs: &[JobRestart], now_ms: i64) {
 
 /// `CHECKPOINT 34: orders, 2 min old, 1.3 MB; to start the job from there: flink run -s ...`
 fn line(job: &JobRestart, now_ms: i64) -> String {
-    let Some(latest) = &job.points.latest else {
-        return format!("NO CHECKPOINT: {}", job.without_checkpoint_text());
-    };
     let advice = job
         .advice()
         .map_or_else(String::new, |advice| format!("; {advice}"));
+    let Some(latest) = &job.points.latest else {
+        return format!("NO CHECKPOINT: {}{advice}", job.without_checkpoint_text());
+    };
     let unchecked = job.unchecked().map_or_else(String::new, |unchecked| {
         let LeftOut { path, reason, .. } = unchecked;
         format!("; fctl could not check a later one ({path}: {reason})")
@@ -49,10 +49,13 @@ fn line(job: &JobRestart, now_ms: i64) -> String {
 
 /// `2 min old, 1.3 MB`.
 fn facts_text(latest: &StartPoint, now_ms: i64) -> String {
-    let age = span(now_ms.saturating_sub(latest.completed_ms));
+    let age = match latest.completed_ms {
+        0 => "of unknown age".to_owned(),
+        completed_ms => format!("{} old", span(now_ms.saturating_sub(completed_ms))),
+    };
     match &latest.metadata {
-        Some(metadata) => format!("{age} old, {}", size(metadata.size())),
-        None => format!("{age} old, but its files were not checked"),
+        Some(metadata) => format!("{age}, {}", size(metadata.size())),
+        None => format!("{age}, but its files were not checked"),
     }
 }
 
@@ -74,6 +77,7 @@ fn of_one(job: &JobRestart, now_ms: i64) -> Screen {
             verdict: "NO CHECKPOINT".to_owned(),
             fact: job.without_checkpoint_text(),
             paragraphs: left_out.skip(1).collect(),
+            advice: job.advice(),
             ..Screen::default()
         };
     };
@@ -167,6 +171,10 @@ fn command(job: &JobRestart, now_ms: i64) -> (String, String) {
                     format!("fctl recovery latest {id}"),
                     format!("{text}; {reason}"),
                 ),
+                // The patch needs the warnings that stand beside it.
+                None if job.redeploy.is_some() => {
+                    (format!("fctl recovery latest {}", quoted(&job.name)), text)
+                }
                 None => (command.line.clone(), text),
             }
         }
