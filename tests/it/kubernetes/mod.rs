@@ -5,3 +5,4 @@ mod finding;
 mod scene;
 pub(crate) mod server;
 mod states;
+mod views;
