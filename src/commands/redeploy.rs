@@ -87,10 +87,19 @@ impl Redeploy {
         };
         let command = self.command(path);
         let stored = job.stored_checkpoint.filter(|_| is_stored);
-        let warning = match stored {
+        let mut warning = match stored {
             Some(id) => self.stored_text(id, job, points),
             None => self.other_job_text(points),
         };
+        // The operator retains checkpoints by default, but a FlinkDeployment can turn that off.
+        let metadata = points
+            .latest
+            .as_ref()
+            .and_then(|latest| latest.metadata.as_ref());
+        let properties = metadata.and_then(|metadata| metadata.properties);
+        if is_stored && properties.is_some_and(|own| own.is_deleted_on_cancel) {
+            warning += "copy the job's checkpoint directory (Flink deletes this checkpoint if the operator cancels the job), then ";
+        }
         Some(Advice::run(
             format!("{warning}{start} {}", command.note),
             command.line,

@@ -154,6 +154,10 @@ impl JobRestart {
                 let text = "fix the cause, and submit the job again; it starts without its state";
                 return format!("{text}: {reason}").into();
             }
+            if let Some(Advice { text, command }) = self.advice() {
+                let text = format!("{reason}; fix the cause, then {text}");
+                return Advice { text, command };
+            }
             let text = "do not submit the job again yet, because it would start without its state";
             let search = "to search another directory, use `fctl recovery latest --dir DIR`";
             return format!("{text}: {reason}; {search}").into();

@@ -143,11 +143,16 @@ fn start_point(state: &NamedState) -> StartPoint {
 
 /// The first configured directory, for example `gs://bucket/checkpoints`.
 fn checkpoint_directory_text(recovery: &StorageReading) -> String {
-    let config = recovery.reading.as_ref().map(|own| &own.context.config);
-    let mut keys = start_points::CHECKPOINT_DIR_KEYS.iter();
-    let entry = keys.find_map(|key| config?.get(key));
-    entry.map_or_else(
-        || "the checkpoint directory".to_owned(),
-        |entry| entry.text(),
-    )
+    let value = |key: &&str| {
+        let reading = recovery.reading.as_ref()?;
+        let recorded = || reading.live.kubernetes.as_ref()?.options.get(*key).cloned();
+        reading
+            .context
+            .config
+            .get(key)
+            .map(|entry| entry.text())
+            .or_else(recorded)
+    };
+    let directory = start_points::CHECKPOINT_DIR_KEYS.iter().find_map(value);
+    directory.unwrap_or_else(|| "the checkpoint directory".to_owned())
 }

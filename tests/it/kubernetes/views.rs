@@ -251,13 +251,18 @@ fn a_watch_survives_the_api_server_and_writes_the_history() {
         .filter(|own| own.contains("flinkdeployments"));
     assert_eq!(deployments.count(), 1, "{requests:?}");
 
+    check_history(&api, conf, history);
+}
+
+/// The history has two entries of `orders`, with a kubeconfig and without one.
+fn check_history(api: &FakeApi, conf: &str, history: &str) {
     for (cluster_id, entries) in [("orders", "2 entries"), ("carts", "0 entries")] {
         let options = format!(
             "high-availability.type: kubernetes\nkubernetes.namespace: flink\nkubernetes.cluster-id: {cluster_id}\n"
         );
         std::fs::write(conf, options).expect("it is written");
         let args = ["leader", "history", "--conf", conf, "--audit-log", history];
-        for run in [at_server(&api, &args), fctl(args).run()] {
+        for run in [at_server(api, &args), fctl(args).run()] {
             assert!(run.exits(0).stdout.contains(entries), "{cluster_id}");
         }
     }
@@ -425,4 +430,47 @@ fn only_the_deployment_and_its_directory_are_left() {
         );
         assert_eq!(text.contains("if you are sure"), !is_certain, "{text}");
     }
+}
+
+#[test]
+fn status_ends_with_the_patch_for_a_failed_job() {
+    let recorded = root().join("fixtures/rules/KB010-older-checkpoint-restored/good.snapshot");
+    let fail = |line: &str| {
+        if !line.starts_with(r#"{"rest""#) {
+            return format!("{line}\n");
+        }
+        let mut rest: Value = serde_json::from_str(line).expect("JSON");
+        let job = &mut rest["jobs"][0];
+        job["state"] = "FAILED".into();
+        job["checkpoint_at"] = 1_000.into();
+        job["checkpoint_paths"] = json!([format!("gs://b/{JOB}/chk-3")]);
+        // The first field says what a line is.
+        let url = rest
+            .as_object_mut()
+            .and_then(|fields| fields.remove("rest"));
+        format!(
+            "{{\"rest\":{},{}\n",
+            url.expect("a URL"),
+            &rest.to_string()[1..]
+        )
+    };
+    let text = std::fs::read_to_string(recorded).expect("a fixture");
+    let dir = tempfile::tempdir().expect("a directory");
+    let failed: String = text.lines().map(fail).collect();
+    std::fs::write(dir.path().join("failed"), failed).expect("it is written");
+
+    let run = fctl(["status", "--from", "failed"]).dir(dir.path()).run();
+    let line = run
+        .stdout
+        .lines()
+        .find(|line| line.starts_with("JOB FAILED"));
+    let line = line.unwrap_or_else(|| panic!("{run:?}"));
+    assert!(
+        line.contains("patch flinkdeployment orders --type merge"),
+        "{line}"
+    );
+    assert!(
+        line.contains(r#"/chk-3","savepointRedeployNonce":"#),
+        "{line}"
+    );
 }

@@ -40,6 +40,7 @@ fn what_text(change: &ChangeKind, place: &ClusterLocation, verdict: &str) -> Str
             session_text(id)
         )
     };
+    let service = service_text(place);
     let task_managers = |count: i64| counted(usize::try_from(count).unwrap_or(0), "TaskManager");
 
     match change {
@@ -77,24 +78,19 @@ fn what_text(change: &ChangeKind, place: &ClusterLocation, verdict: &str) -> Str
         ChangeKind::JobAdded { job } => format!("job {job} appeared"),
         ChangeKind::JobRemoved { job } => format!("job {job} is gone"),
         ChangeKind::Disconnected { cause } => {
-            format!(
-                "not connected to {}: {cause}; fctl tries again",
-                service_text(place)
-            )
-        }
-        ChangeKind::Reconnected { unseen_ms, .. } if place.api_server.is_some() => {
-            let unseen = precise(*unseen_ms);
-            format!("connected to Kubernetes again; fctl saw nothing for {unseen}")
+            format!("not connected to {service}: {cause}; fctl tries again")
         }
         ChangeKind::Reconnected {
             unseen_ms,
             new_session,
         } => {
-            let session = if *new_session { "a new" } else { "the same" };
+            let session = match (&place.api_server, new_session) {
+                (Some(_), _) => "",
+                (None, true) => " (a new session)",
+                (None, false) => " (the same session)",
+            };
             let unseen = precise(*unseen_ms);
-            format!(
-                "connected to ZooKeeper again ({session} session); fctl saw nothing for {unseen}"
-            )
+            format!("connected to {service} again{session}; fctl saw nothing for {unseen}")
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::cluster::reading::{Live, Member, Rest};
 use crate::commands::gather::cluster::Reading;
 use crate::commands::gather::kubernetes::source::KubernetesAccess;
 use crate::commands::gather::{ClusterAccess, ClusterArguments, Context};
-use crate::commands::host::{Host, Outcome, history_file};
+use crate::commands::host::{Host, Outcome};
 use crate::commands::verdict::{self, Verdict};
 use crate::error::{Error, Exit};
 use crate::flink::Version;
@@ -48,12 +48,7 @@ pub(crate) fn run(
         Some(_) => access.storage()?.clone(),
         None => access.cluster()?.clone(),
     };
-    let history = WatchHistory {
-        file: history_file(args.audit_log.as_deref(), host.env)?,
-        place: context.place.clone(),
-        who: io::history::current_user(host.env),
-    };
-    io::history::prepare(&history.file)?;
+    let history = WatchHistory::open(args.audit_log.as_deref(), &context.place, host)?;
     let (runtimes, timeout) = (Runtimes::new()?, access.timeout);
     let source = WatchSource::open(access, &runtimes)?;
 

@@ -4,6 +4,7 @@ use super::change_text::change_line;
 use crate::cluster::changes::{ChangeKind, ClusterChange, LeaderLossReason};
 use crate::cluster::place::ClusterLocation;
 use crate::cluster::zookeeper::znode::session_text;
+use crate::commands::host::{Host, history_file};
 use crate::error::Error;
 use crate::io;
 use crate::plan::history::{HistoryEvent, HistoryLine, Who};
@@ -15,13 +16,28 @@ const SAME_CHANGE_MS: i64 = 10_000;
 
 /// The history of the watched cluster.
 pub(super) struct WatchHistory {
-    pub(super) file: PathBuf,
-    pub(super) place: ClusterLocation,
+    file: PathBuf,
+    place: ClusterLocation,
     /// The user who watches.
-    pub(super) who: Who,
+    who: Who,
 }
 
 impl WatchHistory {
+    /// Fails if the file cannot be written. `audit_log` is the file that the user named.
+    pub(super) fn open(
+        audit_log: Option<&str>,
+        place: &ClusterLocation,
+        host: &Host<'_>,
+    ) -> Result<Self, Error> {
+        let file = history_file(audit_log, host.env)?;
+        io::history::prepare(&file)?;
+        Ok(Self {
+            file,
+            place: place.clone(),
+            who: io::history::current_user(host.env),
+        })
+    }
+
     /// The same change. If the history has a switchover shortly before it, that becomes the reason.
     pub(super) fn with_reason(&self, change: &ClusterChange) -> ClusterChange {
         let mut change = change.clone();
