@@ -305,7 +305,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__cluster__subcmd__list)
-            opts="-D -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --fail-on --format --color --help"
+            opts="-D -n -A -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --all-namespaces --fail-on --format --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -352,6 +352,26 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --rest)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1095,7 +1115,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__leader__subcmd__status)
-            opts="-D -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --format --fail-on --verbose --watch --for --audit-log --no-rest --job --component --role --host --raw --color --help"
+            opts="-D -n -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --format --fail-on --verbose --watch --for --audit-log --no-rest --job --component --role --host --raw --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1142,6 +1162,26 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --rest)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1197,7 +1237,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__leader__subcmd__switchover)
-            opts="-D -y -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --dry-run --yes --force --candidate --component --method --via --yarn-command --exec --no-rest --pause --admin-port --cool-down --deadline --at --hook --audit-log --verbose --format --color --help"
+            opts="-D -n -y -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --deep --dry-run --yes --force --candidate --component --method --via --yarn-command --exec --no-rest --pause --admin-port --cool-down --deadline --at --hook --audit-log --verbose --format --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1244,6 +1284,26 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --rest)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1341,7 +1401,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__check)
-            opts="-D -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --to --fail-on --verbose --color --help"
+            opts="-D -n -v -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --to --fail-on --verbose --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1388,6 +1448,26 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --rest)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1431,7 +1511,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__clean)
-            opts="-D -y -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --apply --yes --skip-trash --znodes --finished-apps --confirm --audit-log --color --help"
+            opts="-D -n -y -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --apply --yes --skip-trash --znodes --finished-apps --confirm --audit-log --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1478,6 +1558,26 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --rest)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1633,7 +1733,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__latest)
-            opts="-D -h --dir --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --submit --path --format --color --help"
+            opts="-D -n -h --dir --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --submit --path --format --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1687,6 +1787,26 @@ _fctl() {
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --rest)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
                 --keytab)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
@@ -1715,7 +1835,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__list)
-            opts="-D -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --tree --color --help"
+            opts="-D -n -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --tree --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1762,6 +1882,26 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --rest)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1797,7 +1937,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__repair)
-            opts="-D -y -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --apply --yes --keep-finished --to --force --backup --undo --audit-log --color --help"
+            opts="-D -n -y -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --apply --yes --keep-finished --to --force --backup --undo --audit-log --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1844,6 +1984,26 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --rest)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -1945,7 +2105,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__snapshot)
-            opts="-D -o -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --no-storage --no-rest --output --color --help"
+            opts="-D -n -o -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --deep --no-storage --no-rest --output --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1992,6 +2152,26 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --rest)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
@@ -2023,7 +2203,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__status)
-            opts="-D -v -o -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --keytab --principal --ticket-cache --deep --expect --deadline --fail-on --verbose --format --state --output --color --help"
+            opts="-D -n -v -o -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --deep --expect --deadline --fail-on --verbose --format --state --output --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -2070,6 +2250,26 @@ _fctl() {
                     return 0
                     ;;
                 --from)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --namespace)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                -n)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --context)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --kubeconfig)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --rest)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;

@@ -42,7 +42,7 @@ complete -c fctl -n "__fish_fctl_needs_command" -f -a "completions" -d 'Print a 
 complete -c fctl -n "__fish_fctl_needs_command" -f -a "help" -d 'Print this message or the help of the given subcommand(s)'
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand status" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand status" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -54,6 +54,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand status" -l app -d 'YARN applic
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand status" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand status" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand status" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand status" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand status" -l expect -d 'Name of a job that should run; can be given more than once' -r
@@ -77,7 +81,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand status" -s v -l verbose -d 'Sh
 complete -c fctl -n "__fish_fctl_using_subcommand status" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand health" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand health" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -89,6 +93,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand health" -l app -d 'YARN applic
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand health" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand health" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand health" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand health" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand health" -l expect -d 'Name of a job that should run; can be given more than once' -r
@@ -214,7 +222,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand leader; and not __fish_seen_su
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and not __fish_seen_subcommand_from status switchover history help" -f -a "help" -d 'Print this message or the help of the given subcommand(s)'
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -226,6 +234,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcom
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -l format -d 'Output format' -r -f -a "text\t'For people'
@@ -252,7 +264,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcom
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from status" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -264,6 +276,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcom
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand leader; and __fish_seen_subcommand_from switchover" -l candidate -d 'Refuse unless this JobManager is the next leader: a host, or a ZooKeeper session (0x...)' -r
@@ -315,11 +331,11 @@ complete -c fctl -n "__fish_fctl_using_subcommand cluster; and not __fish_seen_s
 always\t'Always'
 never\t'Never'"
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and not __fish_seen_subcommand_from list help" -s h -l help -d 'Print help (see more with \'--help\')'
-complete -c fctl -n "__fish_fctl_using_subcommand cluster; and not __fish_seen_subcommand_from list help" -f -a "list" -d 'List the clusters below the root znode, those with problems first'
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and not __fish_seen_subcommand_from list help" -f -a "list" -d 'List the clusters below the root znode or in a Kubernetes namespace, those with problems first'
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and not __fish_seen_subcommand_from list help" -f -a "help" -d 'Print this message or the help of the given subcommand(s)'
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -331,6 +347,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subco
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l fail-on -d 'Lowest severity that makes the exit code 1' -r -f -a "error\t'Only errors'
@@ -343,8 +363,9 @@ complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subco
 always\t'Always'
 never\t'Never'"
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -l ticket-cache -d 'Use your own Kerberos ticket (from kinit), instead of Flink\'s keytab'
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -s A -l all-namespaces -d 'List the clusters of all Kubernetes namespaces'
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from list" -s h -l help -d 'Print help (see more with \'--help\')'
-complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from help" -f -a "list" -d 'List the clusters below the root znode, those with problems first'
+complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from help" -f -a "list" -d 'List the clusters below the root znode or in a Kubernetes namespace, those with problems first'
 complete -c fctl -n "__fish_fctl_using_subcommand cluster; and __fish_seen_subcommand_from help" -f -a "help" -d 'Print this message or the help of the given subcommand(s)'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and not __fish_seen_subcommand_from list check clean repair latest scenarios help" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'
@@ -359,7 +380,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and not __fish_seen_
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and not __fish_seen_subcommand_from list check clean repair latest scenarios help" -f -a "help" -d 'Print this message or the help of the given subcommand(s)'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -371,6 +392,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -l only -d 'Read only the pointers or only the files; the report lists the rest as skipped' -r -f -a "zookeeper\t'The pointers, without their files'
@@ -388,7 +413,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from list" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -400,6 +425,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -l only -d 'Read only the pointers or only the files; the report lists the rest as skipped' -r -f -a "zookeeper\t'The pointers, without their files'
@@ -422,7 +451,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from check" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -434,6 +463,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -l only -d 'Read only the pointers or only the files; the report lists the rest as skipped' -r -f -a "zookeeper\t'The pointers, without their files'
@@ -457,7 +490,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from clean" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -469,6 +502,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l only -d 'Read only the pointers or only the files; the report lists the rest as skipped' -r -f -a "zookeeper\t'The pointers, without their files'
@@ -494,7 +531,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l dir -d 'Search this directory instead of asking the cluster; can be given more than once' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -506,6 +543,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from latest" -l submit -d 'How the job is submitted [default: detected]' -r -f -a "run\t'`flink run`, to a cluster that runs already'
@@ -547,7 +588,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from help" -f -a "help" -d 'Print this message or the help of the given subcommand(s)'
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l conf -d 'Flink configuration of the cluster: a file or a conf directory' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l quorum -d 'ZooKeeper servers, instead of those in the configuration' -r
-complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id' -r
+complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l cluster-id -d 'Cluster-id, instead of the one in the configuration; on YARN the application id, on Kubernetes kubernetes.cluster-id' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -s D -d 'Set a Flink option, as Flink\'s own -D does; overrides the same key in the file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l flink-version -d 'Flink version, for example 1.17 [default: detected from the znodes, or reported by the leader]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l deployment -d 'Where Flink runs [default: detected from the options and from conf/masters]' -r -f -a "yarn\t'On YARN: one JobManager, which YARN\'s ResourceManager restarts'
@@ -559,6 +600,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l app -d 'YARN appl
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l rm -d 'YARN\'s ResourceManagers, instead of those in yarn-site.xml, for example http://rm1:8088' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l hadoop-conf -d 'Directory with core-site.xml, hdfs-site.xml and yarn-site.xml' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l from -d 'Read a recorded cluster (a file of `fctl snapshot`) instead of a running one' -r
+complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -s n -l namespace -d 'Kubernetes namespace of the cluster [default: kubernetes.namespace, else that of the context]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l context -d 'Context of the kubeconfig [default: the current one]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l kubeconfig -d 'Kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the account of the pod]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l rest -d 'REST API of a leader on Kubernetes, for example the local end of kubectl port-forward' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l keytab -d 'Log in to Kerberos with this keytab, instead of Flink\'s' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -l principal -d 'Principal in the keytab [default: Flink\'s, or the only one in the keytab]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand snapshot" -s o -l output -d 'File to write, or `-` for standard output' -r
@@ -596,7 +641,7 @@ complete -c fctl -n "__fish_fctl_using_subcommand help; and __fish_seen_subcomma
 complete -c fctl -n "__fish_fctl_using_subcommand help; and __fish_seen_subcommand_from leader" -f -a "status" -d 'Show the leader, the standby JobManagers and the jobs of a cluster'
 complete -c fctl -n "__fish_fctl_using_subcommand help; and __fish_seen_subcommand_from leader" -f -a "switchover" -d 'Move the leadership to a standby JobManager; jobs restart from their latest checkpoint'
 complete -c fctl -n "__fish_fctl_using_subcommand help; and __fish_seen_subcommand_from leader" -f -a "history" -d 'Show past leader changes, switchovers, repairs and clean-ups'
-complete -c fctl -n "__fish_fctl_using_subcommand help; and __fish_seen_subcommand_from cluster" -f -a "list" -d 'List the clusters below the root znode, those with problems first'
+complete -c fctl -n "__fish_fctl_using_subcommand help; and __fish_seen_subcommand_from cluster" -f -a "list" -d 'List the clusters below the root znode or in a Kubernetes namespace, those with problems first'
 complete -c fctl -n "__fish_fctl_using_subcommand help; and __fish_seen_subcommand_from recovery" -f -a "list" -d 'List the HA data: the files, and the pointers to them in ZooKeeper'
 complete -c fctl -n "__fish_fctl_using_subcommand help; and __fish_seen_subcommand_from recovery" -f -a "check" -d 'Check whether the next leader can restore every job'
 complete -c fctl -n "__fish_fctl_using_subcommand help; and __fish_seen_subcommand_from recovery" -f -a "clean" -d 'Remove unreferenced files from the HA data'

@@ -49,7 +49,7 @@ impl ClusterLocation {
         let quorum_text = settings.ha.quorum.value.as_deref();
         let Some(quorum_text) = quorum_text.filter(|text| !text.trim().is_empty()) else {
             let help = if settings.ha.is_by_kubernetes() {
-                "fctl found no kubeconfig: name one with --kubeconfig, or give fctl the output of kubectl get configmaps -o json with --from -"
+                "name one with --kubeconfig, or give fctl the output of kubectl get configmaps -o json with --from -"
             } else {
                 "name the ZooKeeper servers with --quorum host:port,host:port, or give another --conf"
             };
@@ -135,10 +135,14 @@ fn no_quorum_text(settings: &Settings, from: &str) -> String {
     if from.is_empty() {
         return "no ZooKeeper servers are known".to_owned();
     }
+    if settings.ha.is_by_kubernetes() {
+        return format!(
+            "{from} says that Kubernetes elects the leader, but fctl found no kubeconfig"
+        );
+    }
     let reason = match settings.ha.mode.value {
         HaMode::None => " (high availability is off)",
-        HaMode::Kubernetes => " (Kubernetes elects the leader)",
-        HaMode::ZooKeeper | HaMode::FactoryClass => "",
+        _ => "",
     };
     format!("{from} does not set high-availability.zookeeper.quorum{reason}")
 }

@@ -174,7 +174,7 @@ impl Verdict {
 
 /// The first words of a line, for example `TWO LEADERS`.
 fn headline(finding: &Diagnostic) -> String {
-    let headline = rules::cluster_rule(finding).and_then(|rule| rule.headline);
+    let headline = rules::clusters::cluster_rule(finding).and_then(|rule| rule.headline);
     headline.map_or_else(
         || finding.name.replace('-', " ").to_uppercase(),
         str::to_owned,

@@ -171,7 +171,7 @@ fn check(
     if let Some(reading) = &recovery.reading {
         findings.extend(reading.findings(&[], host));
     }
-    rules::sort(&mut findings);
+    rules::clusters::sort(&mut findings);
 
     let screen = verdict::screen(&findings, "", recovery.reading.as_ref());
     let mut text = screen.verdict;

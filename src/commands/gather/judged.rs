@@ -21,7 +21,7 @@ impl Reading {
 
     /// The findings for a given record of the last day, instead of the one in the history.
     pub(crate) fn judged_by(&self, expected: &[String], past: &RecentHistory) -> Vec<Diagnostic> {
-        rules::run_live(&LiveSubject {
+        rules::clusters::run_live(&LiveSubject {
             live: &self.live,
             cluster: &self.cluster,
             version: self.version,
@@ -92,7 +92,7 @@ impl StorageReading {
             // While two leaders write, it is not known which files the next leader will find.
             let has_two_leaders = reading.cluster.has_two_leaders();
             let is_of_recovery = |finding: &Diagnostic| {
-                let rule = rules::cluster_rule(finding);
+                let rule = rules::clusters::cluster_rule(finding);
                 rule.is_some_and(|rule| match rule.relevance {
                     Relevance::Now => false,
                     Relevance::Failover => true,
@@ -103,13 +103,13 @@ impl StorageReading {
             found.extend(judged.filter(is_of_recovery));
         }
 
-        rules::sort(&mut found);
+        rules::clusters::sort(&mut found);
         found
     }
 
     /// The findings about pointers and files alone.
     pub(crate) fn stored(&self) -> Vec<Diagnostic> {
-        rules::run_store(&StoreSubject {
+        rules::clusters::run_store(&StoreSubject {
             check: &self.check,
             store: self.store.as_ref(),
             unread: match (&self.store, self.errors.first()) {

@@ -34,7 +34,7 @@ pub(super) fn all(recovery: &StorageReading, findings: &[Diagnostic]) -> Vec<Sta
 
 fn check(recovery: &StorageReading, findings: &[Diagnostic], topic: Topic) -> StatusCheck {
     let is_about = |finding: &&Diagnostic| {
-        rules::cluster_rule(finding).is_some_and(|rule| rule.topic == topic)
+        rules::clusters::cluster_rule(finding).is_some_and(|rule| rule.topic == topic)
     };
     let reading = recovery.reading.as_ref();
     let name = match reading.and_then(|reading| reading.live.kubernetes.as_ref()) {

@@ -122,7 +122,7 @@ fn find(
     if let Some(reading) = &recovery.reading {
         findings.extend(reading.findings(&args.expect, host));
     }
-    rules::sort(&mut findings);
+    rules::clusters::sort(&mut findings);
     verdict::complete_commands(&mut findings, &access.arguments);
     findings
 }
@@ -191,6 +191,9 @@ fn well_without_zookeeper(reading: &Reading, mode: HaMode) -> String {
 
     let failover = match mode {
         HaMode::None => "without high availability: if the JobManager exits, its jobs are lost",
+        _ if reading.context.settings.ha.is_by_kubernetes() => {
+            "a failover was not checked: there is no kubeconfig (--kubeconfig)"
+        }
         _ => "high availability does not use ZooKeeper: a failover was not checked",
     };
     format!("{address} responds, {jobs}, {failover}")

@@ -226,6 +226,13 @@ fn what_is_normal_with_the_operator() {
             healthy().without_maps().with(suspended),
         ),
         (
+            "the job has finished",
+            healthy().without_maps().with(deployment(
+                "v1_20",
+                json!({"jobStatus": {"state": "FINISHED"}}),
+            )),
+        ),
+        (
             "an error from before the job ran",
             healthy().with(old_error),
         ),
