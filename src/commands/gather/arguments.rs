@@ -1,6 +1,7 @@
 //! The arguments that name the cluster of this run. fctl adds them to the commands that it
 //! proposes, so that these can be copied.
 
+use super::kubernetes::printed::KUBECTL_COMMAND;
 use crate::advice::Advice;
 use crate::cli::ClusterRequest;
 use crate::config::secrets;
@@ -69,7 +70,7 @@ impl ClusterArguments {
         Self {
             text,
             is_recording: args.from.is_some(),
-            piped_from: None,
+            piped_from: (args.from.as_deref() == Some("-")).then(|| KUBECTL_COMMAND.to_owned()),
             is_deep: request.is_deep,
         }
     }
