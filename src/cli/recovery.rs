@@ -19,10 +19,10 @@ pub enum RecoveryCommand {
     List(RecoveryList),
     /// Check whether the next leader can restore every job
     ///
-    /// Compares the pointers in ZooKeeper with the files in high-availability.storageDir. Shows for
-    /// each job what the next leader will do: restore it from a checkpoint, crash because of a
-    /// broken pointer, or restart it again and again because a state file is missing. Changes
-    /// nothing.
+    /// Compares the pointers in ZooKeeper or in ConfigMaps with the files in
+    /// high-availability.storageDir. Shows for each job what the next leader will do: restore it
+    /// from a checkpoint, crash because of a broken pointer, or restart it again and again because a
+    /// state file is missing. Changes nothing.
     #[command(after_help = CHECK_HELP)]
     Check(RecoveryCheck),
     /// Remove unreferenced files from the HA data
@@ -63,6 +63,10 @@ A file is only removed if it is older than --min-age. While a JobManager runs, i
 unreferenced in two readings that are 30 s apart. fctl checks each file again right before it removes \
 it. You can interrupt fctl at any time; the next run removes the rest.
 
+On Kubernetes, fctl removes no files. It removes the ConfigMaps of a deleted cluster, whose lease has \
+been expired for --min-age, and those that a running leader does not use. It keeps all of them while a \
+FlinkDeployment of that name exists. fctl recovery repair --undo puts them back from the backup.
+
 Examples:
   fctl recovery clean --conf /etc/flink/conf
   fctl recovery clean --conf /etc/flink/conf --min-age 72h --apply --yes
@@ -71,7 +75,7 @@ Exit codes:
   0  nothing to remove, or everything was removed
   1  there is a plan, which was not carried out
   2  the command line is invalid
-  3  ZooKeeper or the storage does not respond
+  3  ZooKeeper, Kubernetes or the storage does not respond
   4  refused, nothing was changed
   5  only a part of the plan was carried out";
 
@@ -89,6 +93,10 @@ After an upgrade, the new Flink version may crash when it starts the stored jobs
 removes the pointers to those jobs, and prints the command that starts each job again from its latest \
 checkpoint. You can also start the old version again: then nothing is lost.
 
+On Kubernetes, the repair also fixes checkpoint counters and a missing lease. --to VERSION rewrites the \
+pointers that the version would ignore, for example from Flink 1.18 to 1.19. --apply needs all \
+JobManagers stopped, unless it only writes a lease, and waits for one lease duration (15 s by default).
+
 Examples:
   fctl recovery repair --conf /etc/flink/conf
   fctl recovery repair --conf /etc/flink/conf --deep --apply
@@ -99,7 +107,7 @@ Exit codes:
   0  nothing to repair, or everything was repaired
   1  there is a plan, which was not carried out
   2  the command line is invalid
-  3  ZooKeeper or the storage does not respond
+  3  ZooKeeper, Kubernetes or the storage does not respond
   4  refused, nothing was changed
   5  only a part of the plan was carried out";
 
@@ -124,6 +132,9 @@ A pointer to a missing file crashes the next leader, and every JobManager that l
 all other jobs are fine: a new leader reads every retained checkpoint of every job before it restores \
 anything.
 
+On Kubernetes, --to also reports the pointers that the version ignores without an error, for example \
+from Flink 1.18 to 1.19.
+
 Examples:
   fctl recovery check --conf /etc/flink/conf
   fctl recovery check --conf /etc/flink/conf --hadoop-conf /etc/hadoop/conf --deep
@@ -134,7 +145,7 @@ Exit codes:
   0  the next leader restores every job
   1  there is a problem: the report says which one, and what to do
   2  the command line is invalid
-  3  ZooKeeper or the storage does not respond; the other one was checked";
+  3  ZooKeeper, Kubernetes or the storage does not respond; the rest was checked";
 
 /// Which half of the HA data is read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -204,16 +215,23 @@ pub struct RecoveryRepair {
     #[arg(long, conflicts_with = "undo")]
     pub keep_finished: bool,
     /// Also remove the pointers to jobs that this Flink version cannot start, for example 1.20
+    ///
+    /// On Kubernetes, also rewrite the pointers that this version would ignore.
     #[arg(long, value_name = "VERSION", value_parser = Version::parse, conflicts_with = "undo")]
     pub to: Option<Version>,
+    /// On Kubernetes, put back deleted ConfigMaps from a file that fctl snapshot wrote earlier
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["undo", "to"])]
+    pub restore: Option<String>,
     /// Carry out the plan although a JobManager seems to run; the value confirms the cluster-id
+    ///
+    /// On Kubernetes, this only ignores the pods of JobManagers, never a lease that one holds.
     #[arg(long, value_name = "CLUSTER-ID")]
     pub force: Option<String>,
     /// Backup file, written before anything is removed [default: repair-TIME.snapshot beside the
-    /// history]
+    /// history; on Kubernetes, repair-TIME.jsonl]
     #[arg(long, value_name = "FILE", requires = "apply")]
     pub backup: Option<String>,
-    /// Put back what a repair removed, from its backup file
+    /// Put back what a repair removed, or a clean-up on Kubernetes, from its backup file
     #[arg(long, value_name = "FILE", conflicts_with_all = ["from", "only"])]
     pub undo: Option<String>,
     /// History file, in which each change is recorded [default: $XDG_STATE_HOME/fctl/history.jsonl]
@@ -247,6 +265,9 @@ pub struct RecoveryClean {
     #[arg(long, conflicts_with_all = ["skip_trash", "znodes", "confirm"])]
     pub finished_apps: bool,
     /// Confirm the cluster-id; needed if no pointer names a file in the directory of the cluster
+    ///
+    /// On Kubernetes, this says that JobManager pods without the label app=CLUSTER-ID belong to other
+    /// clusters.
     #[arg(long, value_name = "CLUSTER-ID")]
     pub confirm: Option<String>,
     /// History file, in which each change is recorded [default: $XDG_STATE_HOME/fctl/history.jsonl]

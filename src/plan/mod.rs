@@ -8,6 +8,7 @@
 
 pub mod action;
 pub mod clean;
+pub mod config_maps;
 pub mod history;
 pub mod repair;
 pub mod results;

@@ -7,6 +7,7 @@
 //! run. The checkpoint id counter needs no change, and nothing else is touched.
 
 use super::results::{AfterRepair, ResultFix, plan_results};
+use crate::cluster::OnKubernetes;
 use crate::cluster::place::ClusterLocation;
 use crate::cluster::storage::needs::{MissingBlob, MissingState};
 use crate::cluster::storage::retained::{RetainedCheckpoint, best_retained};
@@ -22,7 +23,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct RepairInput<'a> {
     /// The comparison of pointers and files in the later reading.
     pub check: &'a StorageCheck,
-    pub store: &'a StoreReading,
+    /// `None` if the storage was not read. Then only the pointers themselves can be proven broken.
+    pub store: Option<&'a StoreReading>,
     pub tree: &'a ZnodeTree,
     /// The same comparison in the reading before, if there was one. What is broken in only one of
     /// them is not proven.
@@ -32,6 +34,8 @@ pub struct RepairInput<'a> {
     /// The jobs that the next leader's Flink version cannot start. The key is the job id, the value
     /// says what happens to the job.
     pub incompatible: &'a BTreeMap<String, String>,
+    /// `None` for a cluster in ZooKeeper.
+    pub kubernetes: Option<&'a OnKubernetes>,
 }
 
 /// A znode below a pointer: a lock, or the node that holds the locks.
@@ -200,7 +204,9 @@ fn plan_job(
     let (checkpoints, graphs): (Vec<&CheckedPointer>, Vec<&CheckedPointer>) = pointers
         .iter()
         .partition(|checked| checked.pointer.kind == FileKind::Checkpoint);
-    let removes_graph = remove_graphs(input, job_id, &graphs, plan);
+    // An application on Kubernetes submits its job again, so the job does not need its job graph.
+    let is_application = input.kubernetes.is_some_and(|own| own.is_application);
+    let removes_graph = remove_graphs(input, job_id, &graphs, plan) && !is_application;
 
     // The next leader does not read the checkpoints of a job without a job graph, so broken ones do
     // no harm.
@@ -233,7 +239,7 @@ fn plan_job(
         end: plan.end_of(input.check, job_id),
         lost,
         resubmit: needs_resubmit
-            .then(|| best_retained(input.check, input.store, job_id))
+            .then(|| best_retained(input.check, input.store?, job_id))
             .flatten(),
     });
 }
@@ -302,10 +308,11 @@ fn remove_checkpoints<'a>(
     latest_first.sort_by_key(|checked| std::cmp::Reverse(checked.pointer.checkpoint_id));
 
     // The next leader reads every pointer, and exits if it cannot read one of them.
-    for broken in latest_first
-        .iter()
-        .filter(|checked| checked.is_broken_file())
-    {
+    // In a ConfigMap, some garbled pointers crash it, too, and the others lose state without an error.
+    let is_harmful = |checked: &&&CheckedPointer| {
+        checked.is_broken_file() || (input.kubernetes.is_some() && checked.is_garbled())
+    };
+    for broken in latest_first.iter().filter(is_harmful) {
         let proof = prove_pointer_broken(input, broken);
         if remove_if_proven(plan, broken, proof, input.tree) {
             removed.insert(&broken.pointer.znode);
@@ -375,15 +382,16 @@ fn prove_pointer_broken(
 ) -> Result<String, String> {
     check_was_broken(input, &checked.pointer.znode, checked.pointer.version)?;
     if checked.is_garbled() {
+        let service = input.kubernetes.map_or("ZooKeeper", |_| "the ConfigMap");
         return Ok(format!(
-            "its data in ZooKeeper is not a valid pointer: {}",
+            "its data in {service} is not a valid pointer: {}",
             checked.reason
         ));
     }
 
-    check_storage_readable(input)?;
+    let store = check_storage_readable(input)?;
     match checked.state {
-        PointerState::Missing if !is_parent_listed(input.store, checked) => Err(format!(
+        PointerState::Missing if !is_parent_listed(store, checked) => Err(format!(
             "{}, but that is not certain: its directory was not listed completely",
             checked.reason
         )),
@@ -427,8 +435,8 @@ fn check_was_broken(
 
 /// Fails if no file of the cluster could be read. Then the storage may hide files, which makes
 /// every pointer look broken.
-fn check_storage_readable(input: RepairInput<'_>) -> Result<(), String> {
-    let store = input.store;
+fn check_storage_readable(input: RepairInput<'_>) -> Result<&StoreReading, String> {
+    let store = input.store.ok_or("the storage was not read")?;
     if store.safe_mode == Some(true) {
         return Err("the NameNode is in safe mode".to_owned());
     }
@@ -443,7 +451,7 @@ fn check_storage_readable(input: RepairInput<'_>) -> Result<(), String> {
             )
     };
     if input.check.pointers.iter().any(was_read) {
-        Ok(())
+        Ok(store)
     } else {
         Err(
             "no file of this cluster could be read, so the storage itself may be the problem"
@@ -459,7 +467,7 @@ fn parent_of(path: &str) -> Option<&str> {
 
 /// Returns which blob a job cannot start without. Fails if the blob may exist.
 fn prove_blob_missing(input: RepairInput<'_>, blob: &MissingBlob) -> Result<String, String> {
-    check_storage_readable(input)?;
+    let store = check_storage_readable(input)?;
 
     let path = blob.path.as_str();
     let was_missing = input.previous_check.is_none_or(|before| {
@@ -476,8 +484,8 @@ fn prove_blob_missing(input: RepairInput<'_>, blob: &MissingBlob) -> Result<Stri
     // that.
     let parent = parent_of(path);
     let mut directories = parent.into_iter().chain(parent.and_then(parent_of));
-    let is_listed = directories.any(|directory| input.store.listed.contains(directory));
-    if !is_listed && !input.store.is_listed() {
+    let is_listed = directories.any(|directory| store.listed.contains(directory));
+    if !is_listed && !store.is_listed() {
         return Err(format!(
             "the jar {path} was not found, but may exist: its directory was not listed"
         ));
@@ -491,7 +499,7 @@ fn prove_blob_missing(input: RepairInput<'_>, blob: &MissingBlob) -> Result<Stri
 
 /// Returns which state file does not exist. Fails if it may exist.
 fn prove_state_missing(input: RepairInput<'_>, missing: &MissingState) -> Result<String, String> {
-    check_storage_readable(input)?;
+    let store = check_storage_readable(input)?;
     let was_missing = input
         .previous_check
         .is_none_or(|before| before.missing_state.contains(missing));
@@ -504,7 +512,7 @@ fn prove_state_missing(input: RepairInput<'_>, missing: &MissingState) -> Result
 
     // fctl asked for the file by name, and the NameNode, the disk or S3 answered that it does not
     // exist. The answer counts only if another file of the same storage was found in this way.
-    let mut probes = input.store.probes.iter();
+    let mut probes = store.probes.iter();
     let finds_others = probes.any(|(location, probe)| {
         location.fs == missing.location.fs && matches!(probe, Probe::Found { .. })
     });

@@ -80,6 +80,7 @@ mod kb007_leader_behind_service;
 mod kb008_old_application_result;
 mod kb009_unlabelled_config_map;
 mod kb010_older_checkpoint_restored;
+mod kb011_unseen_pointer;
 mod keys;
 mod ky001_similar_keys;
 mod ky001_unknown_key;
@@ -250,7 +251,7 @@ pub use merged_findings::merge_same_mistakes;
 pub use nearest::nearest;
 pub use rule::{Check, Rule};
 pub use selection::Selection;
-pub use store::{StoreSubject, StoredJob, Upgrade};
+pub use store::{StoreSubject, StoredJob, UnseenPointers, Upgrade};
 pub use subject::Subject;
 
 use crate::report::Diagnostic;
@@ -327,6 +328,7 @@ pub static RULES: &[&Rule] = &[
     &kb008_old_application_result::RULE,
     &kb009_unlabelled_config_map::RULE,
     &kb010_older_checkpoint_restored::RULE,
+    &kb011_unseen_pointer::RULE,
     &ky001_unknown_key::RULE,
     &ky002_deprecated_key::RULE,
     &ky003_absent_key::RULE,

@@ -19,6 +19,8 @@ the previous one. The stored file of a job shows which version has stored it.
 
 After an upgrade, while no JobManager leads, fctl also checks the version that `--flink-version` names.
 
+On Kubernetes, KB011 reports the jobs whose pointers the next version does not even see.
+
 ## Why it matters
 A stored job graph is a Java object of the Flink version that stored it. A JobManager of another version may crash when
 it starts the job, start it without its state, or not find it.

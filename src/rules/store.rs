@@ -2,6 +2,7 @@
 
 use super::live::LiveFindings;
 use crate::advice::Advice;
+use crate::cluster::kubernetes::unseen::UnseenPointer;
 use crate::cluster::storage::{CheckedPointer, FileKind, PointerState, StorageCheck, StoreReading};
 use crate::flink::stored_jobs::{self, Fate};
 use crate::flink::version::Version;
@@ -37,6 +38,20 @@ pub struct StoreSubject<'a> {
     pub is_idle_application: bool,
     /// The upgrade that somebody plans, or has begun.
     pub upgrade: Option<Upgrade>,
+    /// `None` for a cluster in ZooKeeper, and if no Flink version is known.
+    pub unseen: Option<UnseenPointers>,
+}
+
+/// The pointers in ConfigMaps that the version of the next leader ignores.
+#[derive(Debug)]
+pub struct UnseenPointers {
+    pub version: Version,
+    pub pointers: Vec<UnseenPointer>,
+    pub is_application: bool,
+    /// True if the cluster has a FlinkDeployment.
+    pub has_operator: bool,
+    /// True if the version that has written the pointers still leads.
+    pub can_take_savepoint: bool,
 }
 
 /// An upgrade: a JobManager of another Flink version becomes the leader.
@@ -54,11 +69,16 @@ pub struct StoredJob {
     pub name: String,
     /// The versions that can have stored it. Empty if they are not known.
     pub stored_by: Vec<Version>,
+    /// True if the other version ignores pointers of the job in ConfigMaps. KB011 reports that.
+    pub is_unseen: bool,
 }
 
 impl StoredJob {
     /// What a JobManager of `to` does with the job. `None` if that is not known.
     pub fn fate(&self, to: Version) -> Option<Fate> {
+        if self.is_unseen {
+            return Some(Fate::Forgotten);
+        }
         stored_jobs::common_fate(&self.stored_by, to)
     }
 
@@ -73,10 +93,10 @@ impl StoredJob {
 }
 
 impl Upgrade {
-    /// The jobs, grouped by the versions that can have stored them.
+    /// The jobs, grouped by the versions that can have stored them. Those of KB011 are left out.
     pub(super) fn groups(&self) -> Vec<Vec<&StoredJob>> {
         let mut groups: Vec<Vec<&StoredJob>> = Vec::new();
-        for job in &self.jobs {
+        for job in self.jobs.iter().filter(|job| !job.is_unseen) {
             let is_same = |group: &&mut Vec<&StoredJob>| group[0].stored_by == job.stored_by;
             match groups.iter_mut().find(is_same) {
                 Some(group) => group.push(job),

@@ -13,3 +13,4 @@ pub mod pod;
 pub mod pointer;
 pub mod reading;
 pub mod state_snapshot;
+pub mod unseen;

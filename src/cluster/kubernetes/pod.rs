@@ -1,6 +1,6 @@
 //! The pod of a JobManager.
 
-use super::config_map::ObjectMeta;
+use super::config_map::{ObjectMeta, TYPE_LABEL};
 use serde::Deserialize;
 
 /// The label of JobManager pods in Flink's own manifests, in native clusters and with the operator.
@@ -20,6 +20,21 @@ struct PodStatus {
     phase: String,
     #[serde(rename = "podIP")]
     pod_ip: String,
+}
+
+impl JobManagerPod {
+    /// False if the pod has ended, or if its labels name another cluster. Flink's manifests for
+    /// standalone clusters have the label `app=flink`, whatever the cluster-id is.
+    pub fn may_run_for(&self, cluster_id: &str, other_clusters: &[String]) -> bool {
+        let labels = &self.metadata.labels;
+        let is_native = labels
+            .get(TYPE_LABEL.0)
+            .is_some_and(|own| own == TYPE_LABEL.1);
+        let is_other =
+            |app: &String| app != cluster_id && (is_native || other_clusters.contains(app));
+        let has_ended = matches!(self.status.phase.as_str(), "Succeeded" | "Failed");
+        !has_ended && !labels.get("app").is_some_and(is_other)
+    }
 }
 
 /// The pod behind the host that a leader publishes. That is the address or the name of a pod. If it

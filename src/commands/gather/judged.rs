@@ -2,6 +2,7 @@
 
 use super::cluster::Reading;
 use super::storage::{PlannedUpgrade, StorageReading};
+use crate::cluster::kubernetes::unseen::unseen_pointers;
 use crate::cluster::past::RecentHistory;
 use crate::cluster::storage::stored_by::stored_graph;
 use crate::commands::host::{Host, history_file};
@@ -9,7 +10,10 @@ use crate::flink::Version;
 use crate::io;
 use crate::plan::history::{HistoryEvent, HistoryLine};
 use crate::report::{Diagnostic, Skipped};
-use crate::rules::{self, LiveSubject, Relevance, StoreSubject, StoredJob, Upgrade};
+use crate::rules::{
+    self, LiveSubject, Relevance, StoreSubject, StoredJob, UnseenPointers, Upgrade,
+};
+use std::collections::HashSet;
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
 
@@ -39,6 +43,20 @@ impl Reading {
         let rest = self.live.rest.as_ref();
         self.cluster.is_application()
             && rest.is_some_and(|rest| rest.error.is_none() && rest.jobs.is_empty())
+    }
+
+    /// False for the job of an application on Kubernetes that has no job graph at the next start. The
+    /// operator deletes the job graph before each start.
+    fn reads_job_graph(&self, job_id: &str) -> bool {
+        let Some(kubernetes) = &self.live.kubernetes else {
+            return true;
+        };
+        let mut jobs = self.cluster.jobs.iter();
+        jobs.any(|job| job.id == job_id && job.graph.is_some())
+            && !kubernetes
+                .deployment
+                .as_ref()
+                .is_some_and(|own| own.has_job)
     }
 
     /// The checks that could not be made.
@@ -126,6 +144,30 @@ impl StorageReading {
                 .as_ref()
                 .is_some_and(Reading::is_idle_application),
             upgrade: self.planned_upgrade(),
+            unseen: self.unseen_pointers(),
+        })
+    }
+
+    /// The pointers in ConfigMaps that the version of `--to` ignores, else the version of the cluster.
+    fn unseen_pointers(&self) -> Option<UnseenPointers> {
+        let reading = self.reading.as_ref()?;
+        let kubernetes = reading.live.kubernetes.as_ref()?;
+        let planned = self.upgrade.filter(|upgrade| !upgrade.has_begun);
+        let version = planned.map(|upgrade| upgrade.to).or(reading.version)?;
+
+        // ConfigMaps of a layout before the current one do not make an upgrade worse.
+        let mut pointers = unseen_pointers(kubernetes, version);
+        let leftovers = &reading.cluster.detected.leftovers;
+        let is_upgrade = planned.is_some() && reading.version != Some(version);
+        pointers
+            .retain(|own| !is_upgrade || !leftovers.contains(&kubernetes.map_path(&own.map_name)));
+
+        Some(UnseenPointers {
+            version,
+            pointers,
+            is_application: reading.cluster.is_application(),
+            has_operator: kubernetes.deployment.is_some(),
+            can_take_savepoint: is_upgrade && self.has_leader(),
         })
     }
 
@@ -150,6 +192,10 @@ impl StorageReading {
             .or(planned.from)
             .or_else(|| exact_layout.map(|layout| layout.releases.0));
 
+        let kubernetes = reading.live.kubernetes.as_ref();
+        let unseen = kubernetes.map_or_else(Vec::new, |own| unseen_pointers(own, planned.to));
+        let unseen_ids: HashSet<&str> = unseen.iter().map(|own| own.job_id.as_str()).collect();
+
         let jobs = self.check.takeover.iter().map(|forecast| {
             let id = forecast.job.clone();
             let rest_job = reading.rest_job(&id);
@@ -164,6 +210,7 @@ impl StorageReading {
             let name = rest_job.map(|job| job.words()).or(graph.name);
             StoredJob {
                 name: name.unwrap_or(&id).to_owned(),
+                is_unseen: unseen_ids.contains(id.as_str()),
                 id,
                 stored_by: versions,
             }
@@ -171,9 +218,10 @@ impl StorageReading {
 
         // If the user did not ask about an upgrade, only the jobs that will fail are reported.
         let is_told = |job: &StoredJob| !planned.has_begun || job.fate(planned.to).is_some();
+        let is_affected = |job: &StoredJob| job.is_unseen || reading.reads_job_graph(&job.id);
         Some(Upgrade {
             to: planned.to,
-            jobs: jobs.filter(is_told).collect(),
+            jobs: jobs.filter(is_told).filter(is_affected).collect(),
         })
     }
 }

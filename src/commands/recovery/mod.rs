@@ -6,6 +6,7 @@ mod check;
 mod clean;
 mod data;
 mod finished;
+mod kubernetes;
 mod latest;
 mod list;
 mod repair;
@@ -77,7 +78,8 @@ fn plan_options(args: &RecoveryArgs) -> StorageOptions {
     }
 }
 
-/// Reads the pointers and the files. A plan needs both, so it fails if one cannot be read.
+/// Reads the pointers and the files. A plan needs both, so it fails if one cannot be read. On
+/// Kubernetes, the ConfigMaps are enough: somebody with a kubeconfig often cannot reach the storage.
 fn gather_both(
     access: &ClusterAccess,
     options: StorageOptions,
@@ -85,6 +87,7 @@ fn gather_both(
 ) -> Result<StorageReading, Error> {
     let mut recovery = storage::gather(access, options, host)?;
     let error = recovery.errors.drain(..).next();
+    let error = error.filter(|_| kubernetes::subject::MapSubject::find(&recovery).is_none());
     error.map_or(Ok(recovery), Err)
 }
 

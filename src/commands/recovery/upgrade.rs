@@ -31,6 +31,18 @@ pub(super) fn steps(
         return Vec::new();
     };
 
+    let kubernetes = reading.live.kubernetes.as_ref();
+    if let Some(kubernetes) =
+        kubernetes.filter(|own| own.deployment.is_some() && own.is_application())
+    {
+        let name = quoted(&kubernetes.cluster_id);
+        let command = format!("{} edit flinkdeployment {name}", kubernetes.kubectl());
+        let text = format!(
+            "while the job runs, change the image and spec.flinkVersion to Flink {to} together, so that the operator takes a savepoint"
+        );
+        return vec![(command, text)];
+    }
+
     let mut steps = Vec::new();
     steps.extend(options_step(&reading.context, from, to));
 
@@ -55,7 +67,8 @@ pub(super) fn steps(
         *text += &format!(", and {more} in the same way");
     }
 
-    let replace = format!("replace Flink {from} by Flink {to} on every machine");
+    let place = kubernetes.map_or("on every machine", |_| "in every pod");
+    let replace = format!("replace Flink {from} by Flink {to} {place}");
     steps.push(if stopped.is_empty() {
         let text = format!(
             "{replace}, beginning with the standby JobManagers; watch when the next one can follow"
@@ -75,6 +88,10 @@ pub(super) fn steps(
 
     let check = format!("fctl recovery check --to {to}");
     steps.push((access.arguments.command(&check), "check again".to_owned()));
+    numbered(steps)
+}
+
+fn numbered(steps: Vec<(String, String)>) -> Vec<(String, String)> {
     let numbered = steps.into_iter().enumerate();
     numbered
         .map(|(index, (command, text))| (command, format!("{}. {text}", index + 1)))

@@ -7,6 +7,7 @@ pub mod agreement;
 pub mod command;
 pub mod config_maps;
 mod files;
+mod map_edits;
 pub mod method;
 pub mod session;
 pub mod switchover;
@@ -17,5 +18,6 @@ mod yarn_rpc;
 mod znodes;
 
 pub use files::Remover;
+pub use map_edits::edit_map;
 pub use undone::Undone;
 pub use znodes::{ZnodeToCreate, create_znodes, remove_empty, remove_pointer};

@@ -3,10 +3,12 @@
 //! Not here: which files those are, which is in `plan/clean`.
 
 mod apply;
+mod kubernetes;
 mod options;
 mod outcome;
 mod text;
 
+use super::kubernetes::subject::MapSubject;
 use super::{gather_both, plan_options};
 use crate::advice::Advice;
 use crate::cli::recovery::RecoveryClean;
@@ -52,6 +54,9 @@ pub(crate) fn run(
 ) -> Result<Outcome, Error> {
     let first = read_cluster(args, access, host)?;
     check_confirmed_id(args, &first.recovery)?;
+    if let Some(subject) = MapSubject::find(&first.recovery) {
+        return kubernetes::run(args, access, subject, style, host);
+    }
 
     let checkpoint_dirs = options::checkpoint_dirs(&first.recovery);
     let foreign = options::foreign_files(access, &first.recovery)?;

@@ -4,14 +4,17 @@
 //! Not here: which pointers those are, which is in `plan/repair.rs`.
 
 pub(crate) mod apply;
+mod kubernetes;
 mod results;
 mod text;
 mod undo;
 
+use super::kubernetes::subject::MapSubject;
 use super::{gather_both, plan_options};
 use crate::advice::Advice;
 use crate::cli::recovery::RecoveryRepair;
 use crate::cluster::namespaces::is_name_of;
+use crate::cluster::place::ClusterLocation;
 use crate::commands::confirm::{confirm, exit_and_errors, preview};
 use crate::commands::gather::ClusterAccess;
 use crate::commands::gather::storage::{PlannedUpgrade, StorageReading};
@@ -46,7 +49,10 @@ pub(crate) fn run(
     host: &mut Host<'_>,
 ) -> Result<Outcome, Error> {
     if let Some(file) = &args.undo {
-        return undo::undo(args, access, file, style, host);
+        return match access.kubernetes {
+            Some(_) => kubernetes::undo(args, access, file, style, host),
+            None => undo::undo(args, access, file, style, host),
+        };
     }
 
     let recovery = gather_both(access, plan_options(&args.recovery), host)?;
@@ -56,6 +62,16 @@ pub(crate) fn run(
             "leave out --keep-finished; the job then starts again, and you can cancel it",
         ));
     }
+    if let Some(subject) = MapSubject::find(&recovery) {
+        return kubernetes::run(args, access, subject, style, host);
+    }
+    if args.restore.is_some() {
+        return Err(Error::usage(
+            "--restore puts back ConfigMaps, but this cluster uses ZooKeeper",
+            "leave out --restore",
+        ));
+    }
+
     let mut plan = plan_repair(args, &recovery);
     restart::add_to_repair(access, &recovery, &mut plan.jobs, host);
     if !args.apply || plan.is_empty() {
@@ -132,11 +148,12 @@ pub(crate) fn plan_repair(args: &RecoveryRepair, recovery: &StorageReading) -> R
 
     repair::plan(RepairInput {
         check: &recovery.check,
-        store,
+        store: Some(store),
         tree: &reading.live.tree,
         previous_check: recovery.before.as_ref(),
         after,
         incompatible: &incompatible_jobs(args, recovery),
+        kubernetes: None,
     })
 }
 
@@ -149,13 +166,7 @@ pub(crate) fn check_allowed(args: &RecoveryRepair, recovery: &StorageReading) ->
     let id = &reading.live.place.cluster_id;
 
     if let Some(force) = args.force.as_deref() {
-        if is_name_of(force, &reading.live.place) {
-            return Ok(());
-        }
-        return Err(Error::usage(
-            format!("--force {force} does not match the cluster-id {id}"),
-            "type the cluster-id of the cluster that you want to repair",
-        ));
+        return check_forced_id(force, &reading.live.place);
     }
 
     if recovery.is_looping() || !recovery.has_live_session() {
@@ -169,6 +180,20 @@ pub(crate) fn check_allowed(args: &RecoveryRepair, recovery: &StorageReading) ->
         format!(
             "stop the JobManagers and wait until their ZooKeeper sessions have expired; if they crash one after the other, add --force {id}"
         ),
+    ))
+}
+
+/// Fails if `--force` names another cluster.
+fn check_forced_id(force: &str, place: &ClusterLocation) -> Result<(), Error> {
+    if is_name_of(force, place) {
+        return Ok(());
+    }
+    Err(Error::usage(
+        format!(
+            "--force {force} does not match the cluster-id {}",
+            place.cluster_id
+        ),
+        "type the cluster-id of the cluster that you want to repair",
     ))
 }
 

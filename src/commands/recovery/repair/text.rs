@@ -78,7 +78,7 @@ fn pointers_section(plan: &RepairPlan) -> Section {
 }
 
 /// What the next leader does with each job after the repair.
-fn jobs_section(recovery: &StorageReading, plan: &RepairPlan) -> Section {
+pub(super) fn jobs_section(recovery: &StorageReading, plan: &RepairPlan) -> Section {
     let row = |job: &JobAfter| {
         vec![
             job_text(recovery, &job.job),
@@ -97,7 +97,7 @@ fn not_proven_section(plan: &RepairPlan) -> Section {
 }
 
 /// The broken job results, and what is done with each.
-fn result_files_section(plan: &RepairPlan) -> Section {
+pub(super) fn result_files_section(plan: &RepairPlan) -> Section {
     let row = |fix: &ResultFix| {
         let step = match fix.replacement {
             Some(_) => "replace it with a valid one",
@@ -111,7 +111,7 @@ fn result_files_section(plan: &RepairPlan) -> Section {
 }
 
 /// The advice to restore a missing file, if a job would lose all its state without it.
-fn put_file_back_sections(plan: &RepairPlan) -> Vec<Section> {
+pub(super) fn put_file_back_sections(plan: &RepairPlan) -> Vec<Section> {
     let loses_all_state = |job: &JobAfter| job.restores.is_none() && !job.lost.is_empty();
     if !plan.jobs.iter().any(loses_all_state) {
         return Vec::new();
@@ -196,7 +196,7 @@ fn lost_text(recovery: &StorageReading, job: &JobAfter) -> String {
 }
 
 /// How to start a job from a retained checkpoint, if one is known.
-fn resubmit_sections(recovery: &StorageReading, job: &JobAfter) -> Vec<Section> {
+pub(super) fn resubmit_sections(recovery: &StorageReading, job: &JobAfter) -> Vec<Section> {
     let name = job_text(recovery, &job.job);
     let Some(RetainedCheckpoint {
         checkpoint, usable, ..
@@ -323,16 +323,20 @@ pub(crate) fn apply_advice(
     Some(Advice::run(text, access.arguments.command(&command)))
 }
 
-/// The question before anything is changed.
-pub(crate) fn question(recovery: &StorageReading, plan: &RepairPlan) -> String {
+/// ` 1 job starts without its state.`, for the end of a question. Empty if no job does.
+pub(super) fn state_loss_text(plan: &RepairPlan) -> String {
     let loses_state =
         |job: &&JobAfter| job.taken_over && job.restores.is_none() && !job.lost.is_empty();
-    let warning = match plan.jobs.iter().filter(loses_state).count() {
+    match plan.jobs.iter().filter(loses_state).count() {
         0 => String::new(),
         1 => " 1 job starts without its state.".to_owned(),
         count => format!(" {count} jobs start without their state."),
-    };
+    }
+}
 
+/// The question before anything is changed.
+pub(crate) fn question(recovery: &StorageReading, plan: &RepairPlan) -> String {
+    let warning = state_loss_text(plan);
     let verb = if replaces_results(plan) {
         "Fix"
     } else {

@@ -5,7 +5,7 @@ use super::{RepairOutcome, check_allowed, text};
 use crate::advice::Advice;
 use crate::cli::recovery::RecoveryRepair;
 use crate::cluster::place::ClusterLocation;
-use crate::cluster::reading::{Live, Removed};
+use crate::cluster::reading::{Live, Removed, RemovedFile};
 use crate::commands::audit::Audit;
 use crate::commands::confirm::{confirm, exit_and_errors};
 use crate::commands::gather::storage::{self, StorageReading};
@@ -55,7 +55,7 @@ pub(crate) fn undo(
         .collect();
 
     let runtimes = Rc::new(Runtimes::new()?);
-    let files = missing_files(access, &backup, &recovery, &runtimes, host)?;
+    let files = missing_files(access, &backup.removed_files, &recovery, &runtimes, host)?;
     let file_count = files.as_ref().map_or(0, |(_, files)| files.len());
     let mut report = empty_report(&recovery, file, &znodes, &files);
     if znodes.is_empty() && file_count == 0 {
@@ -133,13 +133,13 @@ fn empty_report(
 }
 
 /// Fails if another user can have written the backup.
-fn check_trusted(file: &str) -> Result<(), Error> {
+pub(super) fn check_trusted(file: &str) -> Result<(), Error> {
     if is_own(Path::new(file)) {
         return Ok(());
     }
     Err(Error::refused(
         format!(
-            "{file} belongs to another user, or everybody can write to it, and fctl would write its content to ZooKeeper"
+            "{file} belongs to another user, or everybody can write to it, and fctl would write its content to the cluster"
         ),
         "check its content, then give --undo a copy that only you can write to",
     ))
@@ -199,16 +199,16 @@ fn count_text(znodes: usize, files: usize) -> String {
 
 /// The storage, and the path and content of each result file of the backup that is missing in it.
 /// `None` if the backup holds no file.
-type MissingFiles = Option<(ResultFiles, Vec<(String, Vec<u8>)>)>;
+pub(super) type MissingFiles = Option<(ResultFiles, Vec<(String, Vec<u8>)>)>;
 
-fn missing_files(
+pub(super) fn missing_files(
     access: &ClusterAccess,
-    backup: &Live,
+    removed_files: &[RemovedFile],
     recovery: &StorageReading,
     runtimes: &Rc<Runtimes>,
     host: &Host<'_>,
 ) -> Result<MissingFiles, Error> {
-    if backup.removed_files.is_empty() {
+    if removed_files.is_empty() {
         return Ok(None);
     }
     let (Some(reading), Some(store)) = (&recovery.reading, &recovery.store) else {
@@ -220,7 +220,7 @@ fn missing_files(
 
     let storage = ResultFiles::open(access, &reading.context, &store.place, runtimes, host)?;
     let files = storage
-        .missing(&backup.removed_files, &store.place)
+        .missing(removed_files, &store.place)
         .map_err(not_a_backup)?;
     Ok(Some((storage, files)))
 }

@@ -1,0 +1,81 @@
+//! The cluster on Kubernetes that a change is about, and how its edits are shown.
+
+use crate::advice::Advice;
+use crate::commands::gather::ClusterAccess;
+use crate::commands::gather::cluster::Reading;
+use crate::commands::gather::storage::StorageReading;
+use crate::error::Error;
+use crate::io::kubernetes::ApiServer;
+use crate::plan::config_maps::edit::MapEdit;
+use crate::plan::config_maps::repair::MapCluster;
+use crate::plan::repair::NotProven;
+use crate::report::Section;
+use serde_json::{Value, json};
+
+/// A cluster on Kubernetes as it was read.
+#[derive(Clone, Copy)]
+pub(crate) struct MapSubject<'a> {
+    pub(crate) recovery: &'a StorageReading,
+    pub(crate) reading: &'a Reading,
+    pub(crate) maps: MapCluster<'a>,
+}
+
+impl<'a> MapSubject<'a> {
+    /// `None` for a cluster in ZooKeeper.
+    pub(crate) fn find(recovery: &'a StorageReading) -> Option<Self> {
+        let reading = recovery.reading.as_ref()?;
+        let maps = MapCluster {
+            reading: reading.live.kubernetes.as_ref()?,
+            cluster: &reading.cluster,
+            version: reading.version,
+            at_ms: reading.live.at_ms,
+        };
+        Some(Self {
+            recovery,
+            reading,
+            maps,
+        })
+    }
+
+    /// For a reading of a cluster that is known to be on Kubernetes.
+    pub(crate) fn of(recovery: &'a StorageReading) -> Result<Self, Error> {
+        Self::find(recovery).ok_or_else(not_read)
+    }
+
+    /// The steps of a plan, as in `schemas/report.v1.json`.
+    pub(crate) fn edits_data(&self, edits: &[MapEdit]) -> Vec<Value> {
+        let step = |edit: &MapEdit| {
+            let target = self.maps.reading.map_path(&edit.target_text());
+            json!({"action": edit.action_name(), "target": target, "version": null, "why": edit.reason, "bytes": 0})
+        };
+        edits.iter().map(step).collect()
+    }
+}
+
+/// The API server of the cluster. Fails for a recorded cluster.
+pub(crate) fn api_server(access: &ClusterAccess) -> Result<&ApiServer, Error> {
+    let api = access.kubernetes.as_ref().and_then(|own| own.api.as_ref());
+    api.ok_or_else(not_read)
+}
+
+fn not_read() -> Error {
+    let help = Advice::run("to see what is wrong", "fctl recovery check");
+    Error::refused("the ConfigMaps were not read from the API server", help)
+}
+
+pub(crate) fn edits_section(edits: &[MapEdit]) -> Section {
+    let row = |edit: &MapEdit| {
+        let step = edit.action_name().replace("config-map", "ConfigMap");
+        vec![
+            step.replace('-', " "),
+            edit.target_text(),
+            edit.reason.clone(),
+        ]
+    };
+    Section::table(["step", "where", "reason"], edits.iter().map(row))
+}
+
+pub(crate) fn refused_section(refused: &[NotProven]) -> Section {
+    let row = |refused: &NotProven| vec![refused.target.clone(), refused.reason.clone()];
+    Section::rows(refused.iter().map(row)).title("Not changed:")
+}
