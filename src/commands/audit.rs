@@ -41,7 +41,9 @@ impl Audit {
 
         let namespace = tree.and_then(|tree| tree.get(&cluster));
         let created = namespace.and_then(|znode| znode.stat);
-        let claim = claim(&cluster, created).ok_or_else(|| {
+        // Many Kubernetes clusters have namespaces with the same names.
+        let name = format!("{cluster}{}", place.api_server.as_deref().unwrap_or(""));
+        let claim = claim(&name, created).ok_or_else(|| {
             let help = Advice::run(
                 "wait until it has finished; to see what it does",
                 "fctl leader history",

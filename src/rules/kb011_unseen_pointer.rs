@@ -3,7 +3,7 @@
 use super::store::{STOP_WITH_SAVEPOINT, UnseenPointers};
 use super::{Check, ClusterRule, LiveFindings, Rule, StoreSubject, Topic};
 use crate::advice::Advice;
-use crate::cluster::kubernetes::unseen::UnseenCause;
+use crate::cluster::kubernetes::unseen::UnseenKind;
 use crate::report::{Message, Severity};
 use crate::words::counted;
 use std::collections::BTreeSet;
@@ -15,8 +15,8 @@ pub(super) static RULE: Rule = Rule {
     summary: "A Flink version ignores the pointers that another one has written into ConfigMaps",
     explain: "\
 ## What it checks
-Whether the version of `fctl recovery check --to` sees the pointers to jobs and checkpoints. Without `--to`, fctl checks
-the version that the leader runs, or that `--flink-version` or the FlinkDeployment names.
+Whether the version of `fctl recovery check --to 1.19` sees the pointers to jobs and checkpoints. Without `--to`, fctl
+checks the version that the leader runs, or that `--flink-version` or the FlinkDeployment names.
 
 The pointers have changed three times: Flink 1.15 uses other ConfigMaps, Flink 1.19 has changed 8 bytes of each pointer,
 and Flink 2.0 stores jobs under another key.
@@ -32,8 +32,8 @@ The image of a cluster with a running job is changed from Flink 1.18.1 to 1.19.3
 Before the upgrade, stop each job with a savepoint. Or stop the JobManagers and run `fctl recovery repair --to 1.19`,
 which rewrites the pointers and says how each job continues. It cannot move pointers between Flink 1.14 and 1.15.
 
-With the operator, change `spec.flinkVersion` together with the image while the job runs: the operator then takes a
-savepoint. Start a suspended deployment with its old version first.
+For an application of the operator, change `spec.flinkVersion` together with the image while the job runs: the operator
+then takes a savepoint. Start a suspended deployment with its old version first.
 
 ## Flink versions
 All, with high availability on Kubernetes.",
@@ -44,7 +44,7 @@ fn check(subject: &StoreSubject<'_>, findings: &mut LiveFindings<'_>) {
     let Some(unseen) = &subject.unseen else {
         return;
     };
-    let Some(cause) = unseen.pointers.iter().map(|pointer| pointer.cause).min() else {
+    let Some(kind) = unseen.pointers.iter().map(|pointer| pointer.kind).min() else {
         return;
     };
 
@@ -59,13 +59,13 @@ fn check(subject: &StoreSubject<'_>, findings: &mut LiveFindings<'_>) {
         counted(unseen.pointers.len(), "pointer")
     );
 
-    let reason = match cause {
-        UnseenCause::OtherLayout => "the ConfigMaps have changed in Flink 1.15",
-        UnseenCause::OtherKey => "the key of a stored job has changed in Flink 2.0",
-        UnseenCause::OtherWrapper => "the format of pointers has changed in Flink 1.19",
+    let reason = match kind {
+        UnseenKind::OtherLayout => "the ConfigMaps have changed in Flink 1.15",
+        UnseenKind::OtherKey => "the key of a stored job has changed in Flink 2.0",
+        UnseenKind::OtherWrapper => "the format of pointers has changed in Flink 1.19",
     };
     let message = Message::new(fact, format!("{} ({reason})", effect_text(unseen)));
-    let help = advice(unseen, cause);
+    let help = advice(unseen, kind);
     findings.at(RULE.severity, &subject.namespace, message, help);
 }
 
@@ -75,7 +75,7 @@ fn effect_text(unseen: &UnseenPointers) -> &'static str {
     let loses_jobs = pointers().any(|pointer| !pointer.is_checkpoint());
 
     if loses_jobs && !unseen.is_application {
-        "it starts without these jobs, and reports no error"
+        "without an error, a session cluster starts without the job, and an application without its state"
     } else if loses_checkpoints {
         "a job that is submitted again starts without its state, and Flink reports no error"
     } else {
@@ -83,14 +83,15 @@ fn effect_text(unseen: &UnseenPointers) -> &'static str {
     }
 }
 
-fn advice(unseen: &UnseenPointers, cause: UnseenCause) -> Advice {
+fn advice(unseen: &UnseenPointers, kind: UnseenKind) -> Advice {
     let version = unseen.version;
     let latest = |text: &str| {
         let text = format!("{text}; to find the latest checkpoint of each job");
         Advice::run(text, "fctl recovery latest")
     };
 
-    if unseen.has_operator {
+    // The operator takes no savepoints of the jobs of a session cluster when it upgrades the cluster.
+    if unseen.has_operator && unseen.is_application {
         return if unseen.can_take_savepoint {
             "change spec.flinkVersion together with the image while the job runs, so that the operator takes a savepoint; do not suspend the deployment for it".into()
         } else {
@@ -105,12 +106,13 @@ fn advice(unseen: &UnseenPointers, cause: UnseenCause) -> Advice {
     } else {
         "start the old version again"
     };
-    match cause {
-        UnseenCause::OtherLayout if unseen.can_take_savepoint => first.into(),
-        UnseenCause::OtherLayout => latest(&format!(
+    match kind {
+        _ if unseen.has_operator => first.into(),
+        UnseenKind::OtherLayout if unseen.can_take_savepoint => first.into(),
+        UnseenKind::OtherLayout => latest(&format!(
             "{first}, or start the jobs from their checkpoints; if they are not needed any more, fctl recovery clean removes the pointers"
         )),
-        UnseenCause::OtherKey | UnseenCause::OtherWrapper => Advice::run(
+        UnseenKind::OtherKey | UnseenKind::OtherWrapper => Advice::run(
             format!("{first}; or stop the JobManagers and rewrite the pointers; to see the plan"),
             format!("fctl recovery repair --to {version}"),
         ),

@@ -57,7 +57,7 @@ fn check(rule: &str, dir: &Path, case: &Case) {
     let live = relative.ends_with(".snapshot");
     let words: &[&str] = if live && rule == "KB008" {
         &["status", "--from", relative]
-    } else if live && rule.starts_with("ST") {
+    } else if live && (rule.starts_with("ST") || rule == "KB011") {
         &["recovery", "check", "--from", relative]
     } else if live {
         &["leader", "status", "--from", relative]

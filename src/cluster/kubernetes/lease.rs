@@ -156,7 +156,7 @@ fn read_lease_time(record: &Value, field: &str) -> Result<i64, String> {
 }
 
 /// A duration in any spelling that a Flink version accepts, in milliseconds.
-pub(super) fn any_duration_ms(text: &str) -> Option<i64> {
+pub fn any_duration_ms(text: &str) -> Option<i64> {
     let grammar = DurationGrammar {
         short_minute: true,
         iso: true,

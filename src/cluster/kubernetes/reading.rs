@@ -160,12 +160,6 @@ impl KubernetesReading {
         options::retry_period_ms(&self.options)
     }
 
-    /// How long a lease lasts, in milliseconds, if an option sets it.
-    pub fn lease_duration_ms(&self) -> Option<i64> {
-        let key = "high-availability.kubernetes.leader-election.lease-duration";
-        super::lease::any_duration_ms(self.options.get(key)?)
-    }
-
     /// How many JobManagers the cluster should have, if that is known.
     pub fn replicas(&self) -> Option<i64> {
         let of_deployment = self.deployment.as_ref().and_then(|own| own.replicas);

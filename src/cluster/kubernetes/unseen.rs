@@ -9,7 +9,7 @@ use crate::flink::Version;
 
 /// Why a Flink version does not see a pointer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum UnseenCause {
+pub enum UnseenKind {
     /// The ConfigMaps have other names from Flink 1.15 on, and the pointers have a wrapper.
     OtherLayout,
     /// The key of a job is `jobGraph-` before Flink 2.0, and `executionPlan-` from then on.
@@ -23,7 +23,7 @@ pub struct UnseenPointer {
     pub map_name: String,
     pub key: String,
     pub job_id: String,
-    pub cause: UnseenCause,
+    pub kind: UnseenKind,
 }
 
 impl UnseenPointer {
@@ -51,7 +51,7 @@ pub fn unseen_pointers(reading: &KubernetesReading, version: Version) -> Vec<Uns
         let unseen = map.data.iter().filter_map(|(key, value)| {
             Some(UnseenPointer {
                 job_id: job_of(key, role)?.to_owned(),
-                cause: find_cause(key, value, role, version)?,
+                kind: find_kind(key, value, role, version)?,
                 map_name: map.name().to_owned(),
                 key: key.clone(),
             })
@@ -73,14 +73,14 @@ pub fn job_of<'a>(key: &'a str, role: MapRole<'a>) -> Option<&'a str> {
     }
 }
 
-fn find_cause(key: &str, value: &str, role: MapRole<'_>, version: Version) -> Option<UnseenCause> {
+fn find_kind(key: &str, value: &str, role: MapRole<'_>, version: Version) -> Option<UnseenKind> {
     let bytes = pointer::decode(value).filter(|bytes| !pointer::is_marked_for_deletion(bytes))?;
     let (form, wanted) = (PointerForm::of(&bytes)?, PointerForm::of_version(version));
 
     // With `high-availability.use-old-ha-services`, Flink 1.15 keeps the earlier names.
     let has_old_services = version == Version::V1_15 && role.has_own_election() && form == wanted;
     if role.has_own_election() != (wanted == PointerForm::Bare) && !has_old_services {
-        return Some(UnseenCause::OtherLayout);
+        return Some(UnseenKind::OtherLayout);
     }
 
     let other_prefix = if version < Version::V2_0 {
@@ -89,8 +89,8 @@ fn find_cause(key: &str, value: &str, role: MapRole<'_>, version: Version) -> Op
         JOB_GRAPH_PREFIX
     };
     if key.starts_with(other_prefix) {
-        return Some(UnseenCause::OtherKey);
+        return Some(UnseenKind::OtherKey);
     }
     // Damaged bytes count as bare. Another rule reports them.
-    (form != wanted && form != PointerForm::Bare).then_some(UnseenCause::OtherWrapper)
+    (form != wanted && form != PointerForm::Bare).then_some(UnseenKind::OtherWrapper)
 }

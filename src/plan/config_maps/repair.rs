@@ -12,7 +12,7 @@ use crate::cluster::kubernetes::config_map::{
 use crate::cluster::kubernetes::lease::{Lease, LeaseState};
 use crate::cluster::kubernetes::pointer::{self, PointerForm, WRAPPER_VERSION};
 use crate::cluster::kubernetes::reading::KubernetesReading;
-use crate::cluster::kubernetes::unseen::{UnseenCause, unseen_pointers};
+use crate::cluster::kubernetes::unseen::{UnseenKind, unseen_pointers};
 use crate::config::base64;
 use crate::flink::Version;
 use crate::plan::repair::{NotProven, Removal};
@@ -31,6 +31,8 @@ pub struct MapCluster<'a> {
     pub cluster: &'a Cluster,
     /// The Flink version of the next JobManager, if it is known.
     pub version: Option<Version>,
+    /// How long a lease lasts, in milliseconds, if an option sets it.
+    pub configured_lease_ms: Option<i64>,
     /// When it was read, in milliseconds since 1970.
     pub at_ms: i64,
 }
@@ -77,7 +79,7 @@ impl<'a> MapCluster<'a> {
     pub fn lease_duration_ms(&self) -> i64 {
         let records = self.leases().into_iter().filter_map(|lease| lease.record);
         let written_ms = records.map(|record| record.duration_ms).max();
-        let duration_ms = written_ms.or_else(|| self.reading.lease_duration_ms());
+        let duration_ms = written_ms.or(self.configured_lease_ms);
         duration_ms
             .unwrap_or(DEFAULT_LEASE_MS)
             .clamp(1_000, MAX_LEASE_MS)
@@ -160,9 +162,18 @@ fn plan_upgrade(input: MapCluster<'_>, removals: &[Removal], to: Version, plan: 
             continue;
         }
 
+        // The job would be restored from the later checkpoint, and would then delete this one.
+        if unseen.is_checkpoint() && has_later_checkpoint(map, key, to) {
+            let reason = format!(
+                "Flink {to} has completed a later checkpoint, probably without the state of this one; to get the state back, start the job from the directory of this checkpoint"
+            );
+            plan.refuse(&format!("{}/{key}", map.name()), reason);
+            continue;
+        }
+
         let rewritten = map.data.get(key).and_then(|value| rewrap(value, to));
-        match (unseen.cause, rewritten) {
-            (UnseenCause::OtherWrapper, Some(value)) => {
+        match (unseen.kind, rewritten) {
+            (UnseenKind::OtherWrapper, Some(value)) => {
                 let reason = format!("Flink {to} ignores it unless 8 bytes are changed");
                 let edit = MapEdit::of_value(map, key, Some(value), reason);
                 plan.edits.push(edit);
@@ -179,6 +190,17 @@ fn plan_upgrade(input: MapCluster<'_>, removals: &[Removal], to: Version, plan: 
         );
         plan.refuse(name, reason);
     }
+}
+
+/// True if the version `to` sees a checkpoint after that of `key`. All ids have the same length.
+fn has_later_checkpoint(map: &ConfigMap, key: &str, to: Version) -> bool {
+    let is_seen = |value: &str| {
+        let form = pointer::decode(value).and_then(|bytes| PointerForm::of(&bytes));
+        form == Some(PointerForm::of_version(to))
+    };
+    let id = key.strip_prefix(CHECKPOINT_PREFIX).unwrap_or(key);
+    let mut checkpoints = map.entries(CHECKPOINT_PREFIX);
+    checkpoints.any(|(other_id, value)| other_id > id && is_seen(value))
 }
 
 /// A wrapped pointer with the `serialVersionUID` that the version `to` expects.

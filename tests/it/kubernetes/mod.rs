@@ -6,3 +6,4 @@ mod scene;
 pub(crate) mod server;
 mod states;
 mod views;
+mod writes;

@@ -11,8 +11,9 @@ use crate::commands::host::{Host, Outcome};
 use crate::commands::recovery::kubernetes::backup::MapBackup;
 use crate::commands::recovery::kubernetes::change::{Change, ChangeOutcome, default_backup_path};
 use crate::commands::recovery::kubernetes::stopped::list_pods;
-use crate::commands::recovery::kubernetes::subject::{MapSubject, edits_section, refused_section};
+use crate::commands::recovery::kubernetes::subject::{MapSubject, edits_sections, refused_section};
 use crate::commands::recovery::{gather_both, min_age_argument, plan_options};
+use crate::commands::restart::start_command;
 use crate::error::{Error, Exit};
 use crate::plan::config_maps::clean::{MapCleanOptions, plan_clean};
 use crate::plan::config_maps::repair::MapPlan;
@@ -155,15 +156,13 @@ fn sections(subject: MapSubject<'_>, plan: &MapPlan) -> Vec<Section> {
     };
 
     let mut sections = vec![Section::of_lines([headline])];
-    if !plan.edits.is_empty() {
-        sections.push(edits_section(&plan.edits));
-    }
+    sections.extend(edits_sections(&plan.edits));
     let jobs = affected_jobs(subject, plan);
     if !jobs.is_empty() {
         let rows = jobs.iter().map(|job| job_row(subject, job));
-        let header = ["job", "a new cluster with this id", "can be started from"];
-        sections.push(Section::table(header, rows));
+        sections.push(Section::table(["job", "a new cluster with this id"], rows));
     }
+    sections.extend(jobs.iter().flat_map(|job| start_sections(subject, job)));
     if !plan.refused.is_empty() {
         sections.push(refused_section(&plan.refused));
     }
@@ -198,8 +197,23 @@ fn job_row(subject: MapSubject<'_>, job: &Job) -> Vec<String> {
         (false, Some(id)) => format!("uses checkpoint {id} for a job with this id"),
         (false, None) => "does not start it".to_owned(),
     };
-    let start = start_path(subject, job).unwrap_or_else(|| "not known".to_owned());
-    vec![job.id.clone(), effect, start]
+    vec![job.id.clone(), effect]
+}
+
+/// How to start a job without its ConfigMaps.
+fn start_sections(subject: MapSubject<'_>, job: &Job) -> Vec<Section> {
+    let Some(path) = start_path(subject, job) else {
+        let text = format!(
+            "{}: fctl knows no checkpoint directory from which it can be started",
+            job.id
+        );
+        return vec![Section::paragraph(text)];
+    };
+    let command = start_command(subject.recovery, &job.id, &path);
+    vec![
+        Section::paragraph(format!("To start {} without the ConfigMaps:", job.id)),
+        Section::default().footer(command.line),
+    ]
 }
 
 /// The directory of the checkpoint from which `flink run -s` can start the job.

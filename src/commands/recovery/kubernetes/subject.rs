@@ -1,16 +1,20 @@
 //! The cluster on Kubernetes that a change is about, and how its edits are shown.
 
 use crate::advice::Advice;
+use crate::cluster::kubernetes::config_map::COUNTER_KEY;
+use crate::cluster::kubernetes::lease::any_duration_ms;
 use crate::commands::gather::ClusterAccess;
 use crate::commands::gather::cluster::Reading;
 use crate::commands::gather::storage::StorageReading;
 use crate::error::Error;
 use crate::io::kubernetes::ApiServer;
-use crate::plan::config_maps::edit::MapEdit;
+use crate::plan::config_maps::edit::{MapChange, MapEdit};
 use crate::plan::config_maps::repair::MapCluster;
 use crate::plan::repair::NotProven;
 use crate::report::Section;
 use serde_json::{Value, json};
+
+const LEASE_DURATION_KEY: &str = "high-availability.kubernetes.leader-election.lease-duration";
 
 /// A cluster on Kubernetes as it was read.
 #[derive(Clone, Copy)]
@@ -24,7 +28,9 @@ impl<'a> MapSubject<'a> {
     /// `None` for a cluster in ZooKeeper.
     pub(crate) fn find(recovery: &'a StorageReading) -> Option<Self> {
         let reading = recovery.reading.as_ref()?;
+        let duration = reading.context.config.get(LEASE_DURATION_KEY);
         let maps = MapCluster {
+            configured_lease_ms: duration.and_then(|entry| any_duration_ms(&entry.text())),
             reading: reading.live.kubernetes.as_ref()?,
             cluster: &reading.cluster,
             version: reading.version,
@@ -63,16 +69,24 @@ fn not_read() -> Error {
     Error::refused("the ConfigMaps were not read from the API server", help)
 }
 
-pub(crate) fn edits_section(edits: &[MapEdit]) -> Section {
+/// One section for each ConfigMap.
+pub(crate) fn edits_sections(edits: &[MapEdit]) -> Vec<Section> {
     let row = |edit: &MapEdit| {
-        let step = edit.action_name().replace("config-map", "ConfigMap");
-        vec![
-            step.replace('-', " "),
-            edit.target_text(),
-            edit.reason.clone(),
-        ]
+        let action = edit.action_name().replace("config-map", "ConfigMap");
+        let step = match &edit.change {
+            MapChange::Value { key, .. } if key != COUNTER_KEY => {
+                action.replace("-pointer", &format!(" {key}"))
+            }
+            _ => action.replace('-', " the "),
+        };
+        vec![step, edit.reason.clone()]
     };
-    Section::table(["step", "where", "reason"], edits.iter().map(row))
+    let section = |edits: &[MapEdit]| {
+        let title = format!("{}:", edits.first()?.map_name);
+        Some(Section::rows(edits.iter().map(row)).title(title))
+    };
+    let of_each_map = edits.chunk_by(|a, b| a.map_name == b.map_name);
+    of_each_map.filter_map(section).collect()
 }
 
 pub(crate) fn refused_section(refused: &[NotProven]) -> Section {

@@ -184,6 +184,10 @@ fn lost_text(recovery: &StorageReading, job: &JobAfter) -> String {
 
     let checkpoint_text = |(id, written_ms): &(Option<i64>, i64)| {
         let id = id.map_or_else(|| "?".to_owned(), |id| id.to_string());
+        // On Kubernetes, only the file shows when a pointer was written.
+        if *written_ms == 0 {
+            return format!("checkpoint {id}");
+        }
         let age = span(recovery.at_ms.saturating_sub(*written_ms));
         format!("checkpoint {id}, {age} old")
     };

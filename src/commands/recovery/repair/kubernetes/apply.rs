@@ -11,7 +11,7 @@ use crate::commands::host::{Host, Outcome};
 use crate::commands::recovery::kubernetes::backup::MapBackup;
 use crate::commands::recovery::kubernetes::change::{Change, ChangeOutcome, default_backup_path};
 use crate::commands::recovery::kubernetes::stopped;
-use crate::commands::recovery::kubernetes::subject::{MapSubject, edits_section};
+use crate::commands::recovery::kubernetes::subject::MapSubject;
 use crate::commands::recovery::repair::results::ResultFiles;
 use crate::commands::recovery::repair::undo::{check_trusted, missing_files};
 use crate::commands::recovery::repair::{check_forced_id, text as common};
@@ -182,7 +182,7 @@ pub(crate) fn undo(
         check_stopped(args, access, first, host)?;
     }
     if args.recovery.format == Format::Text {
-        preview(vec![edits_section(&edits)], style, host);
+        preview(text::undo_sections(&edits, &paths), style, host);
     }
     if !args.yes {
         let question = format!("Undo {steps} in {}?", recovery.name());

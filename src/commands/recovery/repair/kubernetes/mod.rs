@@ -1,6 +1,6 @@
 //! `fctl recovery repair` on Kubernetes.
 //!
-//! Not here: the backup and the writes, which are in `recovery/kubernetes`.
+//! Not here: the backup and the writes, which are in `commands/recovery/kubernetes`.
 
 mod apply;
 mod plan;

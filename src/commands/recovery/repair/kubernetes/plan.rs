@@ -3,7 +3,8 @@
 use crate::advice::Advice;
 use crate::cli::recovery::RecoveryRepair;
 use crate::cluster::kubernetes::config_map::ConfigMap;
-use crate::cluster::kubernetes::unseen::{UnseenCause, unseen_pointers};
+use crate::cluster::kubernetes::pointer::PointerForm;
+use crate::cluster::kubernetes::unseen::{UnseenKind, unseen_pointers};
 use crate::commands::gather::cluster::read_recording;
 use crate::commands::gather::storage::PlannedUpgrade;
 use crate::commands::recovery::kubernetes::subject::MapSubject;
@@ -31,10 +32,10 @@ impl KubernetesRepair {
         if args.to.is_some() && maps.reading.deployment.is_some() {
             return Err(Error::refused(
                 format!(
-                    "the operator manages {}, and upgrades it with a savepoint",
+                    "the operator manages {}, so fctl does not rewrite its pointers",
                     recovery.name()
                 ),
-                "change spec.flinkVersion together with the image while the job runs; start a suspended deployment with its old version first",
+                "change spec.flinkVersion together with the image while the job runs; start a suspended deployment with its old version first; in a session cluster, first stop each job with a savepoint",
             ));
         }
 
@@ -109,12 +110,19 @@ fn incompatible_jobs(subject: MapSubject<'_>, to: Version) -> BTreeMap<String, S
     unseen.retain(|own| !own.is_checkpoint() && !subject.maps.is_leftover(&own.map_name));
 
     let mut reasons = BTreeMap::new();
-    for job in upgrade.iter().flat_map(|upgrade| &upgrade.jobs) {
+    for mut job in upgrade.into_iter().flat_map(|upgrade| upgrade.jobs) {
         let graph = unseen.iter().find(|pointer| pointer.job_id == job.id);
-        let cause = graph.map(|pointer| pointer.cause);
-        let effect = match (cause, common_fate(&job.stored_by, to)) {
-            (Some(UnseenCause::OtherLayout), _) | (None, None | Some(Fate::Forgotten)) => continue,
-            (Some(UnseenCause::OtherKey), _) => "does not read this job",
+        let kind = graph.map(|pointer| pointer.kind);
+        // Without the file, the version of the cluster is assumed, which may be the new one already.
+        if kind == Some(UnseenKind::OtherWrapper) {
+            let is_other =
+                |own: &Version| PointerForm::of_version(*own) != PointerForm::of_version(to);
+            job.stored_by.retain(is_other);
+        }
+
+        let effect = match (kind, common_fate(&job.stored_by, to)) {
+            (Some(UnseenKind::OtherLayout), _) | (None, None | Some(Fate::Forgotten)) => continue,
+            (Some(UnseenKind::OtherKey), _) => "does not read this job",
             (_, Some(Fate::Restored)) => continue,
             (_, Some(Fate::Crash)) => "crashes when it starts this job",
             (_, Some(Fate::Fails)) => "fails to start this job",

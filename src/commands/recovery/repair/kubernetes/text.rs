@@ -5,13 +5,14 @@ use crate::advice::Advice;
 use crate::cli::recovery::RecoveryRepair;
 use crate::cluster::Job;
 use crate::cluster::kubernetes::config_map::MapRole;
-use crate::cluster::kubernetes::unseen::{UnseenCause, unseen_pointers};
+use crate::cluster::kubernetes::unseen::{UnseenKind, unseen_pointers};
 use crate::commands::gather::ClusterAccess;
 use crate::commands::recovery::job_text;
 use crate::commands::recovery::kubernetes::change::ChangeOutcome;
-use crate::commands::recovery::kubernetes::subject::{MapSubject, edits_section, refused_section};
+use crate::commands::recovery::kubernetes::subject::{MapSubject, edits_sections, refused_section};
 use crate::commands::recovery::repair::text as common;
 use crate::flink::Version;
+use crate::plan::config_maps::edit::MapEdit;
 use crate::plan::repair::{JobAfter, NotProven};
 use crate::report::Section;
 use crate::words::{counted, quoted};
@@ -27,9 +28,7 @@ pub(super) fn sections(
 ) -> Vec<Section> {
     let recovery = subject.recovery;
     let mut sections = vec![Section::of_lines([headline(subject, plan)])];
-    if !plan.edits.is_empty() {
-        sections.push(edits_section(&plan.edits));
-    }
+    sections.extend(edits_sections(&plan.edits));
     if !plan.common.results.is_empty() {
         sections.push(common::result_files_section(&plan.common));
     }
@@ -111,9 +110,8 @@ fn same_id_jobs<'a>(
 
 fn can_keep_checkpoints(subject: MapSubject<'_>, to: Version) -> bool {
     let mut unseen = unseen_pointers(subject.maps.reading, to).into_iter();
-    !unseen.any(|own| {
-        own.cause == UnseenCause::OtherLayout && !subject.maps.is_leftover(&own.map_name)
-    })
+    !unseen
+        .any(|own| own.kind == UnseenKind::OtherLayout && !subject.maps.is_leftover(&own.map_name))
 }
 
 fn same_id_sections(subject: MapSubject<'_>, job: &Job) -> Vec<Section> {
@@ -208,6 +206,14 @@ pub(super) fn outcome_sections(
     for job in same_id_jobs(args, subject, plan) {
         sections.extend(same_id_sections(subject, job));
     }
+    sections
+}
+
+/// What `--undo` puts back. `paths` are those of result files.
+pub(super) fn undo_sections(edits: &[MapEdit], paths: &[&str]) -> Vec<Section> {
+    let mut sections = edits_sections(edits);
+    let line = |path: &&str| Section::default().footer(format!("restore {path}"));
+    sections.extend(paths.iter().map(line));
     sections
 }
 
