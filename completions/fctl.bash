@@ -1937,7 +1937,7 @@ _fctl() {
             return 0
             ;;
         fctl__subcmd__recovery__subcmd__repair)
-            opts="-D -n -y -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --apply --yes --keep-finished --to --force --backup --undo --audit-log --color --help"
+            opts="-D -n -y -h --conf --quorum --cluster-id --flink-version --deployment --timeout --app --rm --hadoop-conf --from --namespace --context --kubeconfig --rest --keytab --principal --ticket-cache --deep --only --min-age --no-rest --format --apply --yes --keep-finished --to --restore --force --backup --undo --audit-log --color --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -2028,6 +2028,10 @@ _fctl() {
                     return 0
                     ;;
                 --to)
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    return 0
+                    ;;
+                --restore)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;

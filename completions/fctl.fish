@@ -514,9 +514,10 @@ complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subc
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l format -d 'Output format' -r -f -a "text\t'For people'
 json\t'One JSON object (schemas/report.v1.json)'"
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l to -d 'Also remove the pointers to jobs that this Flink version cannot start, for example 1.20' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l restore -d 'On Kubernetes, put back deleted ConfigMaps from a file that fctl snapshot wrote earlier' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l force -d 'Carry out the plan although a JobManager seems to run; the value confirms the cluster-id' -r
-complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l backup -d 'Backup file, written before anything is removed [default: repair-TIME.snapshot beside the history]' -r
-complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l undo -d 'Put back what a repair removed, from its backup file' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l backup -d 'Backup file, written before anything is removed [default: repair-TIME.snapshot beside the history; on Kubernetes, repair-TIME.jsonl]' -r
+complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l undo -d 'Put back what a repair removed, or a clean-up on Kubernetes, from its backup file' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l audit-log -d 'History file, in which each change is recorded [default: $XDG_STATE_HOME/fctl/history.jsonl]' -r
 complete -c fctl -n "__fish_fctl_using_subcommand recovery; and __fish_seen_subcommand_from repair" -l color -d 'When to use colours' -r -f -a "auto\t'On a terminal, unless NO_COLOR is set'
 always\t'Always'

@@ -231,11 +231,17 @@ impl Cluster {
         has_graph || (self.is_application() && self.jobs.len() == 1)
     }
 
+    /// True for a pointer in a ConfigMap whose value is not Base64.
+    pub fn is_not_base64(&self, path: &str) -> bool {
+        let mut paths = self.kubernetes.iter().flat_map(|own| &own.not_base64);
+        paths.any(|other| other == path)
+    }
+
     /// True if a JobManager that cannot decode this pointer skips it. Otherwise it crashes.
     pub fn skips_undecodable(&self, kind: FileKind, path: &str) -> bool {
         match &self.kubernetes {
             None => kind == FileKind::Checkpoint,
-            Some(own) if own.not_base64.iter().any(|other| other == path) => false,
+            Some(_) if self.is_not_base64(path) => false,
             Some(_) => kind == FileKind::Checkpoint || self.is_single_election(),
         }
     }

@@ -3,7 +3,6 @@
 use super::live::YOUNG_MS;
 use super::{Check, ClusterRule, LiveFindings, LiveSubject, Rule, Topic};
 use crate::advice::Advice;
-use crate::cluster::kubernetes::config_map::MapRole;
 use crate::report::{Message, Severity};
 
 pub(super) static RULE: Rule = Rule {
@@ -36,11 +35,7 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
     let Some(reading) = &subject.live.kubernetes else {
         return;
     };
-    let job_of = |(_, role)| match role {
-        MapRole::Checkpoints(id) | MapRole::JobMaster(id) => Some(id),
-        MapRole::Cluster | MapRole::Component(_) => None,
-    };
-    let with_map: std::collections::HashSet<&str> = reading.roles().filter_map(job_of).collect();
+    let with_map = reading.jobs_with_map();
     let rest = subject
         .live
         .rest

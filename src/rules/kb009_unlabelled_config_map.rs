@@ -40,8 +40,8 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
 
     for map in reading.config_maps.iter().filter(lacks_labels) {
         let message = Message::new(
-            format!("the operator does not see the ConfigMap {}", map.name()),
-            "it says that the HA metadata is not available",
+            "the operator does not see a ConfigMap with HA data",
+            "the operator says that the HA metadata is not available",
         );
         let (key, value) = TYPE_LABEL;
         let command = format!(

@@ -241,6 +241,10 @@ fn is_used(opt: &Spec, subject: &Subject<'_>) -> Use {
     if opt.key == options::INTERVAL {
         return Use::Read;
     }
+    if opt.key.starts_with("web.backpressure.") && subject.version() >= Version::V1_13 {
+        // Flink still declares these options, but measures back pressure in another way.
+        return Use::Unread;
+    }
 
     if opt.key == options::HA_PORT {
         let yarn = subject.target.deployment == Deployment::Yarn;

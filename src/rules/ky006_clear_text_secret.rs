@@ -219,8 +219,8 @@ fn is_stub(entries: &EntriesByKey<'_>, entry: &Entry) -> bool {
 /// The prefixes of S3 options in the different file systems.
 const S3: [&str; 5] = ["s3.", "s3a.", "fs.s3a.", "presto.s3.", "fs.s3."];
 
-/// Keys with these ends have a path, a class or a truth value, not a secret.
-const HARMLESS: [&str; 12] = [
+/// Keys with these ends have a path, a class, a truth value or the address of a login server, not a secret.
+const HARMLESS: [&str; 16] = [
     ".enabled",
     ".provider",
     ".providers",
@@ -233,6 +233,10 @@ const HARMLESS: [&str; 12] = [
     "-file",
     ".services",
     ".name",
+    "token.endpoint",
+    "token-endpoint",
+    "token.endpoint.url",
+    "token-url",
 ];
 
 /// Options with the names of Kubernetes secrets, and options about the tokens of Hadoop. Their

@@ -42,6 +42,12 @@ fn check(subject: &StoreSubject<'_>, findings: &mut LiveFindings<'_>) {
         let Some(reason) = &forecast.state_loss else {
             continue;
         };
+        // KB006 reports a missing ConfigMap. No later checkpoint helps then.
+        let with_map = subject.jobs_with_map.as_ref();
+        if with_map.is_some_and(|ids| !ids.contains(forecast.job.as_str())) {
+            continue;
+        }
+
         let fact = format!("job {} would start without its state", forecast.job);
         let message = Message::new(fact, reason);
         findings.at(Severity::Error, &subject.namespace, message, help);

@@ -7,6 +7,7 @@ use crate::cluster::storage::{CheckedPointer, FileKind, PointerState, StorageChe
 use crate::flink::stored_jobs::{self, Fate};
 use crate::flink::version::Version;
 use crate::report::{Message, Severity};
+use std::collections::HashSet;
 
 /// What happens if a file is missing or damaged that every new leader reads.
 pub(super) const NEXT_LEADERS_CRASH: &str = "every JobManager that becomes the leader will crash, so no job of this cluster comes back after a failover";
@@ -34,6 +35,8 @@ pub struct StoreSubject<'a> {
     pub namespace: String,
     /// True if a JobManager leads.
     pub has_leader: bool,
+    /// On Kubernetes, the ids of the jobs that have a ConfigMap for their checkpoints.
+    pub jobs_with_map: Option<HashSet<&'a str>>,
     /// True for an application cluster on Kubernetes whose leader lists no job.
     pub is_idle_application: bool,
     /// The upgrade that somebody plans, or has begun.

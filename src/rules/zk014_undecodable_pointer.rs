@@ -68,7 +68,8 @@ fn check_pointer(
             return;
         }
         Ok(_) => return,
-        Err(reason) => reason,
+        Err(_) if subject.cluster.is_not_base64(&znode) => "it is not Base64".to_owned(),
+        Err(reason) => reason.to_string(),
     };
 
     let cluster = subject.cluster;

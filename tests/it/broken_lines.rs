@@ -29,7 +29,12 @@ fn problems(name: &str, text: &str, args: &[&str]) -> Vec<String> {
 }
 
 fn assert_problems(name: &str, text: &str, expected: &[&str]) {
-    let found = problems(name, text, &["--flink-version", "1.18"]);
+    // HA030 is about every configuration of this version with high availability on Kubernetes.
+    let found = problems(
+        name,
+        text,
+        &["--flink-version", "1.18", "--ignore", "HA030"],
+    );
     let is_expected = found.len() == expected.len()
         && found
             .iter()

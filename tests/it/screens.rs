@@ -90,7 +90,8 @@ fn layout_problem(wide: &str, shown: &str) -> Option<String> {
         return Some(format!("the first line is longer than 100 columns: {wide}"));
     }
     let is_cut = |line: &&str| {
-        let is_whole = line.starts_with("    fctl ") || line.split_whitespace().count() <= 2;
+        let is_command = line.starts_with("    fctl ") || line.starts_with("    kubectl ");
+        let is_whole = is_command || line.split_whitespace().count() <= 2;
         line.chars().count() > 80 && !is_whole
     };
     shown.lines().find(is_cut).map(str::to_owned)

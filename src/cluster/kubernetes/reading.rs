@@ -10,6 +10,7 @@ use crate::cluster::zookeeper::tree::ZnodeTree;
 use crate::cluster::zookeeper::znode::{Stat, Znode};
 use crate::flink::Version;
 use serde::{Deserialize, Serialize};
+use std::collections::HashSet;
 
 /// A ConfigMap with the configuration file of a cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -70,6 +71,15 @@ impl KubernetesReading {
     pub fn roles(&self) -> impl Iterator<Item = (&ConfigMap, MapRole<'_>)> {
         let maps = self.config_maps.iter();
         maps.filter_map(|map| Some((map, map.role()?.1)))
+    }
+
+    /// The ids of the jobs that have a ConfigMap for their checkpoints.
+    pub fn jobs_with_map(&self) -> HashSet<&str> {
+        let job_id = |(_, role)| match role {
+            MapRole::Checkpoints(id) | MapRole::JobMaster(id) => Some(id),
+            MapRole::Cluster | MapRole::Component(_) => None,
+        };
+        self.roles().filter_map(job_id).collect()
     }
 
     /// The pointers as a tree of znodes, so that they are checked like those in ZooKeeper. A value

@@ -13,6 +13,8 @@ use clap::ValueEnum as _;
 pub(crate) struct ClusterArguments {
     /// The arguments, with a space before each.
     text: String,
+    /// The part of `text` that names a namespace of Kubernetes, if there is one.
+    namespace_text: Option<String>,
     is_recording: bool,
     /// For `--from -`, the command whose output fctl reads.
     pub(super) piped_from: Option<String>,
@@ -69,6 +71,11 @@ impl ClusterArguments {
 
         Self {
             text,
+            namespace_text: args
+                .kubernetes
+                .namespace
+                .as_deref()
+                .map(|name| format!(" --namespace {}", quoted(name))),
             is_recording: args.from.is_some(),
             piped_from: (args.from.as_deref() == Some("-")).then(|| KUBECTL_COMMAND.to_owned()),
             is_deep: request.is_deep,
@@ -101,6 +108,13 @@ impl ClusterArguments {
             command = command.replace("leader switchover", "leader switchover --dry-run");
         }
         command += &self.text;
+        if let Some(namespace) = self
+            .namespace_text
+            .as_ref()
+            .filter(|_| command.contains(" --all-namespaces"))
+        {
+            command = command.replace(namespace, "");
+        }
         if self.is_deep && reads_storage && !command.contains(" --deep") {
             command += " --deep";
         }

@@ -139,6 +139,10 @@ impl StorageReading {
                 .as_ref()
                 .map_or_else(String::new, |r| r.cluster.namespace.clone()),
             has_leader: self.has_leader(),
+            jobs_with_map: self
+                .reading
+                .as_ref()
+                .and_then(|reading| Some(reading.live.kubernetes.as_ref()?.jobs_with_map())),
             is_idle_application: self
                 .reading
                 .as_ref()

@@ -5,6 +5,7 @@
 
 mod answer;
 mod call;
+mod connections;
 mod discover;
 mod endpoint;
 mod failure;

@@ -2,6 +2,7 @@
 
 use super::answer::ApiAnswer;
 use super::call::{ApiCall, ApiVerb, Resource};
+use super::connections::with_lasting_connection;
 use super::discover::{self, ApiOptions};
 use super::endpoint::Endpoint;
 use super::failure::{ApiFailure, ApiFailureKind};
@@ -224,11 +225,8 @@ impl ApiServer {
         let endpoint = &self.login.endpoint;
         let unanswered = |error| endpoint.explain(error, session.tls.as_ref());
         let request = request(&session.client, &endpoint.url(path)).timeout(endpoint.timeout);
-        let mut response = session
-            .authorize(request)
-            .send()
-            .await
-            .map_err(unanswered)?;
+        let sending = async { session.authorize(request).send().await };
+        let mut response = with_lasting_connection(sending).await.map_err(unanswered)?;
 
         let mut body = Vec::new();
         while let Some(chunk) = response.chunk().await.map_err(unanswered)? {

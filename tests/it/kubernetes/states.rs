@@ -45,93 +45,85 @@ fn every_layout_is_read() {
 }
 
 #[test]
-fn what_people_report() {
+fn what_people_report_about_leaders() {
     let healthy = || Scene::of("1.20.5");
-    let gone = || healthy().without_maps();
-    let waiting = || json!({"state": "RECONCILING"});
-    let stopped = json!({"state": "FINISHED", "upgradeSavepointPath": "s3://state/savepoint-ddf0c7-1a2b3c4d5e6f"});
-    let rollback = "Rollback is not possible due to missing HA metadata";
-    let newer_text = NO_METADATA.replace("not available", "is not available");
-    let last_state = "Cannot find checkpoint or savepoint file/directory 'KUBERNETES_OPERATOR_LAST_STATE' on file system 'file'.";
+    let without_address = healthy().change("org.apache.flink.k8s.leader.dispatcher", |map, key| {
+        remove_key(map, key);
+        // The lease was taken long ago, so the leader is not just starting.
+        let lease = &mut map["metadata"]["annotations"][LEASE_ANNOTATION];
+        let text = lease.as_str().expect("a lease");
+        *lease = text
+            .replace("\"acquireTime\":\"20", "\"acquireTime\":\"19")
+            .into();
+    });
+    let only_configuration = |text| {
+        healthy()
+            .without_maps()
+            .with(configuration("flink-config", "flink", text))
+    };
+    let shared = healthy()
+        .with(configuration("orders", "orders", WITH_HA))
+        .with(configuration("billing", "billing", WITH_HA));
+    let lost_in_1_18 = || Scene::of("1.18.1").later(600);
 
     let scenes = [
         ("the lease is not renewed in time", healthy().later(11)),
         ("renew deadline reached", healthy().later(40)),
         (
-            "the same in the status of the operator",
-            healthy()
-                .later(40)
-                .with(failed("v1_20", "renew deadline reached", waiting())),
-        ),
-        (
             "Flink 1.18 has lost its lease",
-            Scene::of("1.18.1")
-                .later(600)
-                .with(deployment("v1_18", json!({}))),
+            lost_in_1_18().with(deployment("v1_18", json!({}))),
         ),
-        (
-            "the same without the version",
-            Scene::of("1.18.1").later(600),
-        ),
-        (
-            "the address is gone",
-            healthy().change("org.apache.flink.k8s.leader.dispatcher", |map, key| {
-                remove_key(map, key);
-                let lease = &mut map["metadata"]["annotations"][LEASE_ANNOTATION];
-                *lease = lease
-                    .as_str()
-                    .expect("a lease")
-                    .replace("\"acquireTime\":\"20", "\"acquireTime\":\"19")
-                    .into();
-            }),
-        ),
-        (
-            "nothing restores",
-            gone().with(configuration("flink-config", "flink", WITH_HA)),
-        ),
+        ("the same without the version", lost_in_1_18()),
+        ("the address is gone", without_address),
+        ("nothing restores", only_configuration(WITH_HA)),
         (
             "high availability is off",
-            gone().with(configuration(
-                "flink-config",
-                "flink",
-                "kubernetes.cluster-id: orders\n",
-            )),
+            only_configuration("kubernetes.cluster-id: orders\n"),
         ),
-        (
-            "a rollback is refused",
-            gone().with(failed("v1_20", rollback, stopped)),
-        ),
-        (
-            "the pointers were deleted",
-            gone().with(failed("v1_20", NO_METADATA, waiting())),
-        ),
-        (
-            "the same from operator 1.13 on",
-            gone().with(failed("v1_20", &newer_text, waiting())),
-        ),
-        (
-            "the savepoint path of a last-state start",
-            gone().with(failed("v1_20", last_state, waiting())),
-        ),
-        (
-            "two deployments share a cluster-id",
-            healthy()
-                .with(configuration("orders", "orders", WITH_HA))
-                .with(configuration("billing", "billing", WITH_HA)),
-        ),
-        (
-            "a batch job has finished",
-            gone().with(failed("v1_20", NO_METADATA, json!({"state": "FINISHED"}))),
-        ),
-        (
-            "last-state upgrades on Flink 2",
-            Scene::of("2.3.0")
-                .later(60)
-                .with(failed("v2_0", NO_METADATA, waiting())),
-        ),
+        ("two deployments share a cluster-id", shared),
         (
             "ConfigMaps of a deleted cluster",
             healthy().later(3 * 24 * 3600),
+        ),
+    ];
+    check("reported.txt", &scenes, "");
+}
+
+#[test]
+fn what_people_report_about_the_operator() {
+    let gone = |message: &str, job_status| {
+        Scene::of("1.20.5")
+            .without_maps()
+            .with(failed("v1_20", message, job_status))
+    };
+    let waiting = || json!({"state": "RECONCILING"});
+    let crashed = |version, declared, message| {
+        Scene::of(version)
+            .later(60)
+            .with(failed(declared, message, waiting()))
+    };
+    let savepoint = "s3://state/savepoint-ddf0c7-1a2b3c4d5e6f";
+    let stopped = json!({"state": "FINISHED", "upgradeSavepointPath": savepoint});
+    let rollback = "Rollback is not possible due to missing HA metadata";
+    let newer_text = NO_METADATA.replace("not available", "is not available");
+    let last_state = "Cannot find checkpoint or savepoint file/directory 'KUBERNETES_OPERATOR_LAST_STATE' on file system 'file'.";
+
+    let scenes = [
+        (
+            "renew deadline reached",
+            crashed("1.20.5", "v1_20", "renew deadline reached"),
+        ),
+        ("a rollback is refused", gone(rollback, stopped)),
+        ("the pointers were deleted", gone(NO_METADATA, waiting())),
+        ("the same from operator 1.13", gone(&newer_text, waiting())),
+        ("a start from the last state", gone(last_state, waiting())),
+        (
+            "a batch job has finished",
+            gone(NO_METADATA, json!({"state": "FINISHED"})),
+        ),
+        (
+            "last-state upgrades on Flink 2",
+            crashed("2.3.0", "v2_0", NO_METADATA),
         ),
     ];
 
@@ -148,7 +140,7 @@ fn what_people_report() {
             &format!("fixtures/rules/{rule}/bad.snapshot"),
         ])
     };
-    check("reported.txt", &scenes, &recorded.map(replay).concat());
+    check("operator.txt", &scenes, &recorded.map(replay).concat());
 }
 
 #[test]
@@ -158,7 +150,7 @@ fn damaged_config_maps() {
     let set_lease = |text: Option<&'static str>| {
         let annotations = text.map_or(json!({}), |text| json!({LEASE_ANNOTATION: text}));
         new().change("jobGraph-", move |map, _| {
-            map["metadata"]["annotations"] = annotations.clone()
+            map["metadata"]["annotations"] = annotations.clone();
         })
     };
     let three_decimals = r#"{"holderIdentity":"a","leaseDuration":15,"acquireTime":"2026-12-26T02:08:16.200Z","renewTime":"2026-12-26T02:08:21.569Z"}"#;

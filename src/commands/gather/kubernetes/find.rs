@@ -194,6 +194,10 @@ fn choose(
                 cluster_id: id.to_owned(),
             })
         }
+        ([], None) if args.from.is_some() => Err(Error::usage(
+            format!("{place} has no ConfigMap of Flink's high availability"),
+            "high availability may be off, or kubectl has read another namespace",
+        )),
         ([], None) => Err(Error::usage(
             format!("{place} has no ConfigMap of Flink's high availability"),
             Advice::run(
