@@ -327,8 +327,8 @@ fn flink_1_20() {
 }
 
 #[test]
-#[ignore = "needs Flink and ZooKeeper: tests/run live"]
-fn flink_2_2() {
+#[ignore = "needs Flink and ZooKeeper: tests/run live --all"]
+fn every_layout_2_2() {
     confirm(&Case {
         release: "2.2.1",
         zookeeper: "3.9.5",

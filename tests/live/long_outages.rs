@@ -163,8 +163,8 @@ fn status(flink: &Cluster) -> String {
 }
 
 #[test]
-#[ignore = "needs Flink and ZooKeeper: tests/run live"]
-fn an_outage_of_15_s_ends_no_process() {
+#[ignore = "needs Flink and ZooKeeper: tests/run live --all"]
+fn every_process_survives_an_outage_of_15_s() {
     for release in releases("1.20.5") {
         confirm(release, DEFAULTS, Duration::from_secs(15));
     }

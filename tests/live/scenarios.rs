@@ -313,8 +313,8 @@ pub(crate) fn releases(usual: &'static str) -> Vec<&'static str> {
 }
 
 #[test]
-#[ignore = "needs Flink and ZooKeeper: tests/run live"]
-fn failures_end_as_forecast_1_12() {
+#[ignore = "needs Flink and ZooKeeper: tests/run live --all"]
+fn every_failure_ends_as_forecast_1_12() {
     releases("1.12.5").into_iter().for_each(confirm);
 }
 

@@ -119,8 +119,8 @@ fn every_pair() {
 
 /// One pair of each kind of outcome.
 #[test]
-#[ignore = "needs Flink and ZooKeeper: tests/run live"]
-fn four_pairs() {
+#[ignore = "needs Flink and ZooKeeper: tests/run live --all"]
+fn every_kind_of_outcome() {
     let table = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(TABLE));
     let table = table.expect("the table");
     for (from, to) in REPEATED {

@@ -114,8 +114,8 @@ fn a_standby_of_the_next_version() {
 }
 
 #[test]
-#[ignore = "needs Flink and ZooKeeper: tests/run live"]
-fn a_job_graph_without_its_file() {
+#[ignore = "needs Flink and ZooKeeper: tests/run live --all"]
+fn every_leader_crashes_without_the_file_of_a_job_graph() {
     play_seed(239);
 }
 
@@ -127,8 +127,8 @@ fn every_request_uses_the_chroot_of_the_quorum_string() {
 
 /// The next leader restores the job again and again, until its restart strategy gives up.
 #[test]
-#[ignore = "needs Flink and ZooKeeper: tests/run live"]
-fn state_files_that_are_missing() {
+#[ignore = "needs Flink and ZooKeeper: tests/run live --all"]
+fn every_restore_fails_without_the_state_files() {
     play_seed(299);
 }
 
