@@ -2,9 +2,8 @@
 
 use crate::fctl::run;
 use crate::flink::{Cluster, Setup};
-use crate::machine::{Dir, Process, get, port, wait};
+use crate::machine::{Dir, Process, get, port, runs_in_its_own_network, wait};
 use crate::zk::Ensemble;
-use std::process::Command;
 use std::time::Duration;
 
 /// The rules that `fctl validate` finds in the configuration of a JobManager.
@@ -20,22 +19,6 @@ fn found(cluster: &Cluster) -> Vec<String> {
         conf,
     ])
     .rules()
-}
-
-/// Runs a test of this program once more in a network of its own, with nothing but loopback. False inside of it.
-fn runs_in_its_own_network(test: &str) -> bool {
-    const OWN_NETWORK: &str = "FCTL_TEST_OWN_NETWORK";
-    if std::env::var_os(OWN_NETWORK).is_some() {
-        return false;
-    }
-    let again = Command::new("unshare")
-        .args(["-rn", "sh", "-c", "ip link set lo up && exec \"$0\" \"$@\""])
-        .arg(std::env::current_exe().expect("this program"))
-        .args(["--ignored", "--nocapture", "--exact", test])
-        .env(OWN_NETWORK, "yes")
-        .status();
-    assert!(again.expect("unshare runs").success());
-    true
 }
 
 /// The JobManager listens on every address: it has a network of its own, with nothing but loopback.

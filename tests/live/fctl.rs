@@ -27,6 +27,11 @@ pub(crate) fn run(args: &[&str]) -> Run {
 pub(crate) fn run_with(args: &[&str], env: &[(&str, &str)]) -> Run {
     let mut command = command(args);
     command.envs(env.iter().copied());
+    finish(&mut command)
+}
+
+/// Runs a command of [`command`] to its end.
+pub(crate) fn finish(command: &mut Command) -> Run {
     let output = command.output().expect("fctl runs");
     Run {
         stdout: String::from_utf8(output.stdout).expect("UTF-8"),

@@ -15,8 +15,23 @@ pub(crate) struct Cluster {
     pub(crate) workers: Vec<Process>,
     dir: Dir,
     pub(crate) setup: Setup,
-    quorum: String,
-    namespace: (String, String),
+    ha: HaServices,
+}
+
+/// Where a cluster elects its leader.
+#[derive(Debug)]
+enum HaServices {
+    ZooKeeper {
+        quorum: String,
+        root: String,
+        id: String,
+    },
+    Kubernetes {
+        namespace: String,
+        id: String,
+        /// With these HA services, a JobManager listens on `jobmanager.rpc.port`.
+        rpc_ports: [u16; 2],
+    },
 }
 
 /// What can be different about a cluster.
@@ -68,6 +83,32 @@ impl Cluster {
         (root, id): (&str, &str),
         setup: Setup,
     ) -> Self {
+        let ha = HaServices::ZooKeeper {
+            // The 3.4 client of Flink up to 1.14 cannot take an address apart on Java 17.
+            quorum: quorum.replace("127.0.0.1", "localhost"),
+            root: root.to_owned(),
+            id: id.to_owned(),
+        };
+        Self::with_services(release, ha, setup)
+    }
+
+    /// A cluster with Kubernetes high availability and nothing running yet. `setup.env` must have
+    /// `KUBECONFIG`.
+    pub(crate) fn on_kubernetes(
+        release: &'static str,
+        namespace: &str,
+        id: &str,
+        setup: Setup,
+    ) -> Self {
+        let ha = HaServices::Kubernetes {
+            namespace: namespace.to_owned(),
+            id: id.to_owned(),
+            rpc_ports: [port(), port()],
+        };
+        Self::with_services(release, ha, setup)
+    }
+
+    fn with_services(release: &'static str, ha: HaServices, setup: Setup) -> Self {
         let dir = Dir::new(&format!("flink-{release}"));
         Self {
             release,
@@ -76,9 +117,7 @@ impl Cluster {
             workers: Vec::new(),
             dir,
             setup,
-            // The 3.4 client of Flink up to 1.14 cannot take an address apart on Java 17.
-            quorum: quorum.replace("127.0.0.1", "localhost"),
-            namespace: (root.to_owned(), id.to_owned()),
+            ha,
         }
     }
 
@@ -179,16 +218,10 @@ impl Cluster {
         let storage = self.setup.storage.clone().unwrap_or_else(|| own("ha"));
         let checkpoints = self.setup.checkpoints.clone();
         let checkpoints = checkpoints.unwrap_or_else(|| own("checkpoints"));
-        let (root, id) = &self.namespace;
         let backend = if minor < (1, 13) {
             "filesystem"
         } else {
             "hashmap"
-        };
-        let ha = if minor < (1, 17) {
-            "high-availability"
-        } else {
-            "high-availability.type"
         };
         let backend_key = if minor < (1, 17) {
             "state.backend"
@@ -196,9 +229,7 @@ impl Cluster {
             "state.backend.type"
         };
         let text = format!(
-            "{ha}: zookeeper\nhigh-availability.zookeeper.quorum: {}\nhigh-availability.zookeeper.path.root: {root}\n\
-             high-availability.cluster-id: {id}\nhigh-availability.storageDir: {storage}\n\
-             high-availability.zookeeper.client.session-timeout: 6000\njobmanager.rpc.address: 127.0.0.1\n\
+            "{}jobmanager.rpc.address: 127.0.0.1\n\
              jobmanager.bind-host: 127.0.0.1\nrest.address: 127.0.0.1\nrest.bind-address: 127.0.0.1\nrest.port: {rest}\n\
              rest.bind-port: {rest}\ntaskmanager.host: 127.0.0.1\ntaskmanager.bind-host: 127.0.0.1\ntaskmanager.numberOfTaskSlots: 2\n\
              taskmanager.cpu.cores: 1.0\ntaskmanager.memory.framework.heap.size: 64m\ntaskmanager.memory.framework.off-heap.size: 64m\n\
@@ -207,7 +238,7 @@ impl Cluster {
              taskmanager.memory.jvm-overhead.min: 64m\ntaskmanager.memory.jvm-overhead.max: 64m\nio.tmp.dirs: {tmp}\n\
              blob.storage.directory: {tmp}\nweb.upload.dir: {tmp}\nstate.checkpoints.dir: {checkpoints}\n\
              {backend_key}: {backend}\nparallelism.default: 1\n",
-            self.quorum,
+            self.ha_options(rest, &storage),
             tmp = tmp.display(),
         );
         let mut text = overlay(&text, &self.setup.extra);
@@ -221,6 +252,40 @@ impl Cluster {
         };
         std::fs::write(dir.join(name), text).expect("a file");
         dir
+    }
+
+    /// The lines that choose the HA services, for the process with this REST port.
+    fn ha_options(&self, rest: u16, storage: &str) -> String {
+        let has_type_option = self.minor() >= (1, 17);
+        let key = if has_type_option {
+            "high-availability.type"
+        } else {
+            "high-availability"
+        };
+
+        match &self.ha {
+            HaServices::ZooKeeper { quorum, root, id } => format!(
+                "{key}: zookeeper\nhigh-availability.zookeeper.quorum: {quorum}\nhigh-availability.zookeeper.path.root: {root}\n\
+                 high-availability.cluster-id: {id}\nhigh-availability.storageDir: {storage}\n\
+                 high-availability.zookeeper.client.session-timeout: 6000\n"
+            ),
+            HaServices::Kubernetes {
+                namespace,
+                id,
+                rpc_ports,
+            } => {
+                let services = if has_type_option {
+                    "kubernetes"
+                } else {
+                    "org.apache.flink.kubernetes.highavailability.KubernetesHaServicesFactory"
+                };
+                let rpc_port = rpc_ports[usize::from(rest == self.rest[1])];
+                format!(
+                    "{key}: {services}\nkubernetes.namespace: {namespace}\nkubernetes.cluster-id: {id}\n\
+                     high-availability.storageDir: {storage}\njobmanager.rpc.port: {rpc_port}\n"
+                )
+            }
+        }
     }
 
     pub(crate) fn command(&self, conf: &Path, heap: &str) -> Command {
@@ -308,6 +373,19 @@ impl Cluster {
             &mut command,
             self.dir.path().join(format!("{role}.log")),
         ));
+    }
+
+    /// Starts JobManager 0 (again) in application mode. It needs [`Setup::classes`].
+    pub(crate) fn application_manager(&mut self, job_id: &str, job_args: &[&str]) {
+        let conf = self.conf("jm0", self.rest[0]);
+        let mut command = self.command(&conf, "256m");
+        command
+            .arg("org.apache.flink.container.entrypoint.StandaloneApplicationClusterEntryPoint")
+            .arg("--configDir")
+            .arg(&conf)
+            .args(["--job-id", job_id, "--job-classname", "CheckpointingJob"])
+            .args(job_args);
+        self.managers[0] = Some(Process::start(&mut command, self.dir().join("jm0.log")));
     }
 
     /// Starts one more TaskManager and waits until the leader counts it.

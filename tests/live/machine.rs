@@ -153,6 +153,22 @@ pub(crate) fn wait<T>(what: &str, limit: Duration, mut ask: impl FnMut() -> Opti
     }
 }
 
+/// Runs a test of this program once more in a network of its own, with nothing but loopback. False inside of it.
+pub(crate) fn runs_in_its_own_network(test: &str) -> bool {
+    const OWN_NETWORK: &str = "FCTL_TEST_OWN_NETWORK";
+    if std::env::var_os(OWN_NETWORK).is_some() {
+        return false;
+    }
+    let again = Command::new("unshare")
+        .args(["-rn", "sh", "-c", "ip link set lo up && exec \"$0\" \"$@\""])
+        .arg(std::env::current_exe().expect("this program"))
+        .args(["--ignored", "--nocapture", "--exact", test])
+        .env(OWN_NETWORK, "yes")
+        .status();
+    assert!(again.expect("unshare runs").success());
+    true
+}
+
 /// The time in so many seconds, as people write it.
 pub(crate) fn utc_in(seconds: u32) -> String {
     let date = std::process::Command::new("date")

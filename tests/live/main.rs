@@ -1,4 +1,4 @@
-//! The live suite: real Flink and real ZooKeeper, to check what fctl says about them.
+//! The live suite: real Flink, ZooKeeper and Kubernetes API servers, to check what fctl says about them.
 //!
 //! Ignored by a bare `cargo test`; `tests/run live` fetches what it needs and runs it.
 
@@ -19,6 +19,7 @@ mod healing;
 #[path = "../oracle/jars.rs"]
 mod jars;
 mod kerberos;
+mod kubernetes;
 mod latest;
 mod latest_sql;
 mod latest_yarn;
