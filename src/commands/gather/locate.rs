@@ -80,7 +80,7 @@ fn find_file(request: &ClusterRequest<'_>, host: &Host<'_>) -> Result<Option<Con
         (None, Err(_)) => {
             return Err(Error::usage(
                 "no Flink configuration found in $FLINK_CONF_DIR, $FLINK_HOME/conf, ./conf or the current directory",
-                "name one with --conf, or name the cluster with --quorum HOST:PORT,... and --cluster-id; on Kubernetes, name a kubeconfig with --kubeconfig",
+                "name one with --conf, or name the cluster with --quorum HOST:PORT,... and --cluster-id; on Kubernetes, name the namespace with --namespace",
             ));
         }
     };
