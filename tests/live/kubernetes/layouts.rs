@@ -177,13 +177,13 @@ fn says_no_leader(status: &Run) -> bool {
 
 #[test]
 #[ignore = "needs Flink and a Kubernetes API server: tests/run kubernetes"]
-fn flink_1_20() {
+fn on_flink_1_20() {
     confirm("1.20.5");
 }
 
 #[test]
 #[ignore = "needs Flink and a Kubernetes API server: tests/run kubernetes"]
-fn flink_2_3() {
+fn on_flink_2_3() {
     confirm("2.3.0");
 }
 
