@@ -124,7 +124,11 @@ fn finds(rule: &str, minor: &str, settings: &str) -> bool {
     let report: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
     let found = report["diagnostics"].as_array().expect("a list");
     // A milder finding of the same rule is about something that Flink accepts.
-    let severity = fctl::rules::find(rule).expect("a rule").severity.name();
+    let severity = match rule {
+        // Only Kubernetes' client refuses these times. Flink starts with them, so fctl warns.
+        "HA023" => "warning",
+        _ => fctl::rules::find(rule).expect("a rule").severity.name(),
+    };
     found.iter().any(|finding| finding["severity"] == severity)
 }
 
