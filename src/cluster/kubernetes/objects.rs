@@ -98,7 +98,8 @@ impl KubernetesObjects {
     pub fn add_config_map(&mut self, json: &str) -> Result<(), String> {
         let mut map: ConfigMap = parse(json)?;
         if map.role().is_some() {
-            // It repeats the whole object.
+            // `kubectl apply` keeps a copy of the data in this annotation. A recorded cluster would
+            // have that copy with its pointers unmasked.
             let applied = "kubectl.kubernetes.io/last-applied-configuration";
             map.metadata.annotations.remove(applied);
             self.ha_maps.push(map);
