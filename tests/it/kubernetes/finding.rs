@@ -61,10 +61,12 @@ fn what_a_user_with_only_a_kubeconfig_sees() {
         &["status", "--cluster-id", "order"],
     );
     all += &shown(&api, "another namespace", &["status", "-n", "other"]);
+    // The recorded storage exists on a machine on which the live tests have run.
+    let storage = "high-availability.storageDir=file:/volume/of/the/pods";
     all += &shown(
         &api,
         "no way to the JobManagers",
-        &["leader", "switchover", "-n", "flink"],
+        &["leader", "switchover", "-n", "flink", "-D", storage],
     );
 
     api.put(configuration(
