@@ -26,6 +26,7 @@ pub mod same_value;
 pub mod scenarios;
 pub mod sensitive;
 pub mod settings;
+pub mod shipped;
 pub mod start_from;
 pub mod starts;
 pub mod stored_jobs;

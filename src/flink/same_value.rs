@@ -4,7 +4,8 @@
 use super::catalogue::{self, SetOption, Spec, Type};
 use super::convert;
 use super::version::Version;
-use crate::config::{Config, Raw, Reader, java, value};
+use crate::config::value::DurationGrammar;
+use crate::config::{Config, Entry, Raw, Reader, java, value};
 use std::collections::BTreeMap;
 
 /// What a configuration sets for one key.
@@ -106,4 +107,42 @@ fn is_duration_elsewhere(spec: &Spec) -> bool {
     catalogue::option_history(spec.key)
         .iter()
         .any(|past| past.kind == Type::Duration)
+}
+
+/// True if an entry sets an option to the value that it has anyway. It does no harm then that Flink
+/// ignores the entry.
+pub fn is_default(entry: &Entry, option: &str, version: Version) -> bool {
+    /// The catalogue writes durations as `PT10S`, also for versions that do not read this form.
+    const OF_CATALOGUE: DurationGrammar = DurationGrammar {
+        short_minute: true,
+        iso: true,
+        big: true,
+    };
+
+    let Some(spec) = catalogue::find_option(option, version) else {
+        return false;
+    };
+    let Some(default) = spec.default() else {
+        return false;
+    };
+
+    let text = entry.text();
+    let is_same_amount = match spec.kind {
+        Type::Duration => convert::duration(&entry.raw, version)
+            .is_ok_and(|duration| value::parse_duration(&default, OF_CATALOGUE) == Ok(duration)),
+        Type::MemorySize => {
+            value::parse_memory(&text).is_ok_and(|bytes| value::parse_memory(&default) == Ok(bytes))
+        }
+        _ => false,
+    };
+    is_same_amount || default.eq_ignore_ascii_case(text.trim())
+}
+
+/// True if two entries give an option the same value, in whatever spelling.
+pub fn have_same_value(first: &Entry, second: &Entry, version: Version, reader: Reader) -> bool {
+    let has_same_meaning = |spec: Spec| {
+        meaning(&spec, &first.raw, version, reader) == meaning(&spec, &second.raw, version, reader)
+    };
+    first.raw == second.raw
+        || catalogue::find_option(&second.key, version).is_some_and(has_same_meaning)
 }

@@ -232,6 +232,19 @@ pub enum Completeness {
     Part,
 }
 
+/// How fctl came to a file.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Discovery {
+    #[default]
+    Named,
+    /// A recursive search found it.
+    Searched,
+    /// The search found it under a name such as `backup/flink.yaml`.
+    OldCopy,
+    /// The search found it among the files that go into a jar. Flink reads no configuration from there.
+    Resource,
+}
+
 /// What a configuration is checked against.
 #[derive(Debug, Clone)]
 pub struct Target {
@@ -240,6 +253,7 @@ pub struct Target {
     pub version_how: FactSource,
     pub reader: Reader,
     pub role: FileRole,
+    pub discovery: Discovery,
     pub deployment: Deployment,
     /// How fctl knows where Flink runs.
     pub deployment_how: FactSource,

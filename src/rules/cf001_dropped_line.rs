@@ -18,9 +18,10 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 Lines of `flink-conf.yaml` without a colon and a space between key and value. For options of high availability and
-restarts this is an error, for all others a warning. Lines that set no option at all are reported together, in one
-finding. If they continue the value above them, the finding is at that value. Lines of another program, such as settings
-of Log4j, are reported with the file to which they belong. `---`, `...` and directives are reported as info.
+restarts this is an error, for all others a warning, and for a key that Flink does not know an info. Lines that set no
+option at all are reported together, in one finding. If they continue the value above them, the finding is at that value.
+Lines of another program, such as settings of Log4j, are reported with the file to which they belong. `---`, `...` and
+directives are reported as info.
 
 ## Why it matters
 Flink ignores such a line, logs a WARN and uses the default. You see the option in the file, but it is not set: high
@@ -221,11 +222,11 @@ fn option_before_space<'a>(subject: &Subject<'_>, line: &'a str) -> Option<&'a s
     let (key, value) = line.split_once([' ', '\t'])?;
     // With more words, the line may be a sentence.
     let has_one_value = java::trim(value).split_whitespace().count() == 1;
-    let is_option = || {
-        key.contains(['.', '-'])
-            && catalogue::meaning_of_key(key, subject.version()) != KeyMeaning::Unknown
-    };
-    (has_one_value && is_option()).then_some(key)
+    (has_one_value && key.contains(['.', '-']) && is_option(subject, key)).then_some(key)
+}
+
+fn is_option(subject: &Subject<'_>, key: &str) -> bool {
+    catalogue::meaning_of_key(key, subject.version()) != KeyMeaning::Unknown
 }
 
 type Edit = (Span, String);
@@ -282,7 +283,18 @@ fn report_dropped_lines(
         let (sign, severity) = (first.sign, unset_severity(first.key));
         let is_same =
             |line: &DroppedLine<'_>| line.sign == sign && unset_severity(line.key) == severity;
-        let (same, others): (Vec<_>, Vec<_>) = unset.into_iter().partition(is_same);
+        let (mut same, others): (Vec<_>, Vec<_>) = unset.into_iter().partition(is_same);
+
+        // With `: `, Flink would still ignore a key that is no option. The message names an option first.
+        same.sort_by_key(|line| !is_option(subject, line.key));
+        let loses_option = same
+            .first()
+            .is_some_and(|line| is_option(subject, line.key));
+        let severity = if loses_option || severity == Severity::Error {
+            severity
+        } else {
+            Severity::Info
+        };
         report_same_mistake(subject, findings, severity, &same);
         unset = others;
     }

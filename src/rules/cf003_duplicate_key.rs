@@ -2,6 +2,8 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::{Entry, NoteKind, Origin, Span};
+use crate::flink::same_value::have_same_value;
+use crate::flink::shipped::is_shipped;
 use crate::report::Severity;
 use foldhash::fast::RandomState;
 use std::collections::{HashMap, HashSet};
@@ -14,9 +16,9 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 Options that are set more than once. In `flink-conf.yaml`, each line without effect is a warning. It is info if the
-line has the same value as the one that wins: nothing is lost until somebody edits one of them. Lines that the start
-script of Flink's Docker image has appended to the file are one info. In `config.yaml`, the same key twice in one map is
-an error.
+line has the same value as the one that wins, or the value that Flink's own file comes with: nothing is lost until
+somebody edits it. Lines that the start script of Flink's Docker image has appended to the file are one info. In
+`config.yaml`, the same key twice in one map is an error.
 
 ## Why it matters
 `flink-conf.yaml`: the last line wins without a warning, so a change of the first one has no effect. `config.yaml`: the
@@ -25,7 +27,7 @@ line to the file at each start of the container.
 
 ## Example
 ```yaml
-rest.port: 8081
+rest.port: 8080
 rest.port: 8082
 ```
 
@@ -92,8 +94,11 @@ fn shadowed(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         }
         let line = subject.source.position(winner.key_span.start).line;
-        let (severity, same) = if winner.raw == entry.raw {
+        let (version, reader) = (subject.version(), subject.target.reader);
+        let (severity, same) = if have_same_value(entry, winner, version, reader) {
             (Severity::Info, ", with the same value")
+        } else if is_shipped(entry) {
+            (Severity::Info, "")
         } else {
             (Severity::Warning, "")
         };

@@ -1,7 +1,7 @@
 //! CF007: nested YAML in flink-conf.yaml.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::{Block, Config, NoteKind, Span};
+use crate::config::{Block, Config, Entry, NoteKind, Span};
 use crate::flink::catalogue::{self, KeyMeaning};
 use crate::flink::version::Version;
 use crate::report::{Diagnostic, FindingLocation, Severity};
@@ -62,10 +62,14 @@ impl<'a> MeantOptions<'a> {
         let (set, unset): (Vec<&String>, Vec<&String>) =
             meant.partition(|key| subject.config.get(key).is_some());
         let others: usize = blocks.iter().map(|(_, block)| block.others).sum();
+        let known: Vec<&String> = unset.iter().copied().filter(is_known).collect();
+        let complete_count = count_complete_options(subject, blocks);
 
         Self {
-            unset_count: unset.len() + others,
-            known: unset.into_iter().filter(is_known).collect(),
+            unset_count: (unset.len() + others)
+                .saturating_sub(complete_count)
+                .max(known.len()),
+            known,
             has_set: !set.is_empty(),
         }
     }
@@ -123,6 +127,20 @@ impl<'a> MeantOptions<'a> {
         let example = example.map_or_else(String::new, |key| format!(", for example `{key}: ...`"));
         format!("write full keys{example} (Flink 1.12-1.20 reads line by line)")
     }
+}
+
+/// How many indented lines have the complete key of an option. Flink reads them.
+fn count_complete_options(subject: &Subject<'_>, blocks: &[(Span, &Block)]) -> usize {
+    let is_complete = |entry: &&Entry| {
+        let start = entry.key_span.start;
+        let next = blocks.partition_point(|(_, block)| block.end <= start);
+        blocks
+            .get(next)
+            .is_some_and(|(outer, _)| start >= outer.end)
+            && entry.key.contains('.')
+            && catalogue::find_option(&entry.key, subject.version()).is_some()
+    };
+    subject.written().filter(is_complete).count()
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
@@ -184,6 +202,11 @@ pub(super) fn silence(config: &Config, diagnostics: &mut Vec<Diagnostic>) {
         if touches {
             d.fix = None;
         }
-        !touches || !["CF", "KY"].iter().any(|family| d.rule.starts_with(family))
+        // Flink reads an indented line with a complete key, and can fail because of its value.
+        let is_about_value = ["KY004", "KY008"].contains(&d.rule)
+            && d.key
+                .as_deref()
+                .is_some_and(|key| key.contains('.') && config.get(key).is_some());
+        !touches || is_about_value || !["CF", "KY"].iter().any(|family| d.rule.starts_with(family))
     });
 }

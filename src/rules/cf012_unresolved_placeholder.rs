@@ -19,7 +19,8 @@ Values and lines with placeholders of a template: `${NAME}`, `{{ name }}`, `{% i
 one finding for the whole file, at the first placeholder.
 
 Text of Flink's own examples that was never replaced is reported, too: `hdfs://namenode-host:port/flink`, and
-`com.job.ClassName` or `<job arguments>` among the arguments of a container.
+`com.job.ClassName` or `<job arguments>` among the arguments of a container. In a recursive search, such a container is
+only an info: people keep these examples as patterns.
 
 ## Why it matters
 Flink has no variables in its configuration. It uses the text as it is, for example as a host name or a directory.

@@ -3,7 +3,7 @@
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::FaultKind;
 use crate::flink::target::FileRole;
-use crate::report::{Diagnostic, Severity};
+use crate::report::Severity;
 use crate::words::counted;
 
 pub(super) static RULE: Rule = Rule {
@@ -23,7 +23,7 @@ the `flink-conf.yaml` of Flink 2.
 
 In a recursive search, fctl also reports a file that no container gets, if a compose file in its directory or above starts
 Flink with Flink's own image, with that of Stateful Functions, or with one that is built from them. The other findings of
-this file are then infos. Name the file to check it fully.
+this file are then infos, apart from secrets. Name the file to check it fully.
 
 ## Why it matters
 Changes in the wrong file have no effect, and there is no warning. After an upgrade to 2.0, a cluster with only
@@ -40,21 +40,6 @@ of a `flink-conf.yaml`.
 All. The file that Flink reads changes with 1.19 and with 2.0.",
     check: Check::Config(check),
 };
-
-/// Makes the other findings of a file that nothing gives to Flink into infos. They have no effect, unless
-/// the file is used somewhere that fctl does not see.
-pub(super) fn soften_others(subject: &Subject<'_>, diagnostics: &mut [Diagnostic]) {
-    let role = &subject.target.role;
-    if !matches!(role, FileRole::Unused { .. } | FileRole::Outdated { .. }) {
-        return;
-    }
-    let others = diagnostics
-        .iter_mut()
-        .filter(|finding| finding.rule != RULE.id);
-    for finding in others {
-        finding.severity = Severity::Info;
-    }
-}
 
 /// `this file`, or its place in a manifest, which can have several.
 fn file_text(subject: &Subject<'_>) -> String {

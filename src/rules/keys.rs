@@ -2,14 +2,15 @@
 
 use super::subject::Subject;
 use crate::config::manifest::ConfigSource;
-use crate::config::value::{self, DurationGrammar};
+use crate::config::value;
 use crate::config::{Entry, Origin, Span};
-use crate::flink::catalogue::{KeyMeaning, Spec, Type, meaning_of_key};
+use crate::flink::catalogue::{KeyMeaning, Spec, meaning_of_key};
 use crate::flink::ha::HaMode;
 use crate::flink::options::RenamedOption;
 use crate::flink::path::Path;
+use crate::flink::same_value::is_default;
 use crate::flink::target::Deployment;
-use crate::flink::{Version, catalogue, convert, options};
+use crate::flink::{Version, catalogue, options};
 use crate::report::Severity;
 
 /// True for options of high availability, restarts and ZooKeeper. A mistake in them is an error.
@@ -52,35 +53,6 @@ pub(super) fn locates_ha_data(subject: &Subject<'_>, key: &str) -> bool {
         }
         _ => false,
     }
-}
-
-/// True if an entry sets an option to the value that it has anyway. It does no harm then that Flink
-/// ignores the entry.
-pub(super) fn is_default(entry: &Entry, option: &str, version: Version) -> bool {
-    /// The catalogue writes durations as `PT10S`, also for versions that do not read this form.
-    const OF_CATALOGUE: DurationGrammar = DurationGrammar {
-        short_minute: true,
-        iso: true,
-        big: true,
-    };
-
-    let Some(spec) = catalogue::find_option(option, version) else {
-        return false;
-    };
-    let Some(default) = spec.default() else {
-        return false;
-    };
-
-    let text = entry.text();
-    let is_same_amount = match spec.kind {
-        Type::Duration => convert::duration(&entry.raw, version)
-            .is_ok_and(|duration| value::parse_duration(&default, OF_CATALOGUE) == Ok(duration)),
-        Type::MemorySize => {
-            value::parse_memory(&text).is_ok_and(|bytes| value::parse_memory(&default) == Ok(bytes))
-        }
-        _ => false,
-    };
-    is_same_amount || default.eq_ignore_ascii_case(text.trim())
 }
 
 /// True if Flink does what the entry says although it ignores the entry. `option` is the one that

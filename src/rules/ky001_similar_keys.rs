@@ -75,7 +75,12 @@ fn severity(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey) -> Severi
     let is_set_variable = right_entry.is_some() && is_variable_name(&entry.key);
     // Without this option, the process listens on all addresses.
     let is_any_address = similar.key.contains("bind-") && entry.text() == "0.0.0.0";
-    if similar.key == REPORTERS || is_same_value || is_set_variable || is_any_address {
+    if similar.key == REPORTERS
+        || is_same_value
+        || is_set_variable
+        || is_any_address
+        || is_needless_switch(subject, entry)
+    {
         return Severity::Info;
     }
 
@@ -94,6 +99,14 @@ fn severity(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey) -> Severi
     } else {
         Severity::Warning
     }
+}
+
+/// True for an invented option that should turn checkpoints on, if their interval does that.
+fn is_needless_switch(subject: &Subject<'_>, entry: &Entry) -> bool {
+    let end = entry.key.strip_prefix("execution.checkpointing");
+    end.is_some_and(|end| ["", ".enable", ".enabled"].contains(&end))
+        && entry.text() == "true"
+        && subject.settings.checkpointing.is_on
 }
 
 /// True for keys that look like an option of high availability or restarts. Only exponential-delay has

@@ -1,10 +1,11 @@
 //! KY003: an option that only other Flink versions have.
 
-use super::keys::{is_critical, is_default, is_in_effect_anyway, plain, rename};
+use super::keys::{is_critical, is_in_effect_anyway, plain, rename};
 use super::old_files::find_old_option;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::flink::catalogue::{self, KeyMeaning, Releases};
+use crate::flink::same_value::is_default;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {

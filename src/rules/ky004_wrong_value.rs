@@ -10,7 +10,7 @@ use super::{Check, Findings, Rule, Subject, ky004_named_options as named};
 use crate::config::{Config, Entry, Reader, value};
 use crate::flink::catalogue::{self, SetOption, Spec, Type};
 use crate::flink::ha::HaMode;
-use crate::flink::memory::{MemoryError, job_manager, task_manager};
+use crate::flink::memory::{MemoryError, is_replaced_buffer_count, job_manager, task_manager};
 use crate::flink::restart::StrategyName;
 use crate::flink::starts::{StartOption, Starter};
 use crate::flink::target::Deployment;
@@ -243,6 +243,10 @@ fn is_used(opt: &Spec, subject: &Subject<'_>) -> Use {
     }
     if opt.key.starts_with("web.backpressure.") && subject.version() >= Version::V1_13 {
         // Flink still declares these options, but measures back pressure in another way.
+        return Use::Unread;
+    }
+
+    if is_replaced_buffer_count(opt.key, subject.config, subject.version()) {
         return Use::Unread;
     }
 

@@ -4,6 +4,8 @@ use super::{Check, Findings, Rule, Subject};
 use crate::config::{Entry, Origin};
 use crate::flink::Version;
 use crate::flink::catalogue::{self, Spec};
+use crate::flink::same_value::have_same_value;
+use crate::flink::shipped::is_shipped;
 use crate::flink::target::Deployment;
 use crate::report::Severity;
 use std::collections::BTreeMap;
@@ -18,7 +20,8 @@ pub(super) static RULE: Rule = Rule {
 Options that are set under more than one of their names. The finding names the line that has no effect and the one that
 wins. The current name wins over old ones. Among old names, the one that the Flink version declares first wins.
 
-Also `jobmanager.heap.size` and `taskmanager.heap.size` beside the option that replaced them.
+Also `jobmanager.heap.size` and `taskmanager.heap.size` beside the option that replaced them. That is an info if they
+still have the value with which old Flink versions came.
 
 ## Why it matters
 A change of the line that loses has no effect. Two cases are easy to miss. `-D` with an old name cannot override a file
@@ -91,7 +94,8 @@ fn check_old_heap_size(subject: &Subject<'_>, findings: &mut Findings<'_>, proce
     let old_keys = ["heap.size", "heap.mb"].map(|name| format!("{process}.{name}"));
     for old in old_keys.iter().filter_map(|key| config.get(key)) {
         // With an empty size, somebody wanted the other option to count.
-        let severity = if ["\"\"", "''"].contains(&old.text().as_ref()) {
+        let is_empty = ["\"\"", "''"].contains(&old.text().as_ref());
+        let severity = if is_empty || is_shipped(old) {
             Severity::Info
         } else {
             Severity::Warning
@@ -120,7 +124,8 @@ fn report(
     loser: &Entry,
     winner: &Entry,
 ) {
-    let (severity, same) = if loser.raw == winner.raw {
+    let version = subject.version();
+    let (severity, same) = if have_same_value(loser, winner, version, subject.target.reader) {
         (Severity::Info, ", with the same value")
     } else {
         (Severity::Warning, "")
@@ -135,7 +140,6 @@ fn report(
         Origin::OtherFile => "in another file".to_owned(),
     };
 
-    let version = subject.version();
     let others = catalogue::find_option(&loser.key, version).is_some()
         || catalogue::options_with_fallback(&loser.key, version).len() > 1;
     // The name also sets another option, so the line has an effect. MA006 reports it if that

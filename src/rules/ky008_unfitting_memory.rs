@@ -21,7 +21,8 @@ The memory sizes of JobManager and TaskManager, calculated as the start scripts 
 fit into the total, whether a JVM starts with the heap that is left, and whether there is a size from which the others
 follow. The last check is only made for a file with options for both processes, and not on YARN or Kubernetes, where a
 size may be given at each start. Without `masters` or `workers` beside the file, it is an info. It is an error for a
-ConfigMap that replaces the file of Flink's image, if the manifests show all options of the process.
+ConfigMap or a mounted file that replaces the file of Flink's image, if the manifests or the compose file show all options
+of the process.
 
 If the process starts without one of the options, fctl names this option. Otherwise it names the total size that is
 needed at least.
@@ -112,17 +113,18 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
     let has_no_size =
         |problem: &Option<MemoryError>| matches!(problem, Some(MemoryError::NoTotalSize(_)));
-    let unsized_pods: Vec<Process> = [
+    let unsized_containers: Vec<Process> = [
         (Process::JobManager, &job_manager),
         (Process::TaskManager, &task_manager),
     ]
     .into_iter()
-    .filter(|(process, problem)| has_no_size(problem) && has_only_config_map(subject, *process))
+    .filter(|(process, problem)| has_no_size(problem) && has_only_this_file(subject, *process))
     .map(|(process, _)| process)
     .collect();
-    report_unsized_pods(subject, findings, &unsized_pods);
+    report_unsized_containers(subject, findings, &unsized_containers);
+    let is_reported = |process: &Process| unsized_containers.contains(process);
 
-    if has_no_size(&job_manager) && has_no_size(&task_manager) {
+    if has_no_size(&job_manager) && has_no_size(&task_manager) && unsized_containers.is_empty() {
         let processes = [Process::JobManager, Process::TaskManager];
         report_no_size(subject, findings, &processes);
         return;
@@ -136,6 +138,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             Some(MemoryError::Sum(reason, options)) => {
                 report_misfit(subject, findings, process, &reason, &options);
             }
+            Some(MemoryError::NoTotalSize(_)) if is_reported(&process) => {}
             Some(MemoryError::NoTotalSize(_)) => report_no_size(subject, findings, &[process]),
             // KY004 reports values that are not a size.
             Some(MemoryError::Value(_)) | None => {}
@@ -375,33 +378,41 @@ fn report_no_size(subject: &Subject<'_>, findings: &mut Findings<'_>, processes:
         .help(help);
 }
 
-/// True if pods start this process with an image of the Flink project, and can get a size only from
-/// this ConfigMap.
-fn has_only_config_map(subject: &Subject<'_>, process: Process) -> bool {
+/// True if containers start this process with an image of the Flink project, and can get a size only
+/// from this ConfigMap or mounted file.
+fn has_only_this_file(subject: &Subject<'_>, process: Process) -> bool {
+    let target = subject.target;
     let is_job_manager = process == Process::JobManager;
     let has_no_other_size = |started: &FlinkProcess| {
         let mut arguments = started.properties.iter();
-        matches!(started.config_source, ConfigSource::ConfigMap(_))
+        // What a service adds to a mounted file is among the options already.
+        let gets_this_file = match started.config_source {
+            ConfigSource::ConfigMap(_) => target.deployment == Deployment::Kubernetes,
+            _ => started.service.is_some() && !subject.is_embedded,
+        };
+        gets_this_file
             && started.image_maker == ImageMaker::Flink
-            && started.shows_configuration()
+            && started.shows_arguments
             && !started.is_prepared
             && !arguments.any(|argument| {
                 argument.key.contains(".memory.") || argument.key.contains(".heap.")
             })
     };
 
-    let target = subject.target;
     let mut processes = target.started.processes.iter();
     !target.is_part
-        && target.deployment == Deployment::Kubernetes
         && matches!(target.role, FileRole::Read)
         && processes
             .any(|started| started.is_job_manager() == is_job_manager && has_no_other_size(started))
 }
 
-/// Reports that the ConfigMap hides the sizes in the image's own file, and has none for these
+/// Reports that the file hides the sizes in the image's own file, and has none for these
 /// processes.
-fn report_unsized_pods(subject: &Subject<'_>, findings: &mut Findings<'_>, processes: &[Process]) {
+fn report_unsized_containers(
+    subject: &Subject<'_>,
+    findings: &mut Findings<'_>,
+    processes: &[Process],
+) {
     let (Some(process), Some(entry)) = (processes.first(), subject.written().next()) else {
         return;
     };

@@ -1,5 +1,5 @@
 //! Makes infos of findings that cost little where the configuration is used: in a cluster on one machine,
-//! and in an example whose placeholders were never filled in.
+//! in an example whose placeholders were never filled in, and in a file that nothing seems to use.
 
 use super::ky006_example_secrets::is_compose_file;
 use super::subject::Subject;
@@ -8,7 +8,7 @@ use crate::config::masters::is_loopback;
 use crate::flink::ha::HaMode;
 use crate::flink::options;
 use crate::flink::quorum;
-use crate::flink::target::Deployment;
+use crate::flink::target::{Deployment, Discovery, FileRole};
 use crate::report::{Diagnostic, Severity};
 
 /// Advice for clusters that have to run for months, or to survive the loss of a machine.
@@ -19,6 +19,9 @@ const LOCAL_DIRECTORY: &str = "HA007";
 
 /// The rule that says that a manifest is still an example.
 const PLACEHOLDER: &str = "CF012";
+
+const SECRET: &str = "KY006";
+const UNREAD_FILE: &str = "CF013";
 
 /// The rule about `FLINK_PROPERTIES` that nothing reads. Flink never sees these options, so mistakes in them
 /// have no effect.
@@ -40,7 +43,11 @@ pub(super) fn soften(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
         }
     }
 
+    soften_leftovers(subject, findings);
+
     let is_sample = started.is_sample();
+    // Who names an example wants to start it. A search also finds those that are only kept as a pattern.
+    let is_named = subject.target.discovery == Discovery::Named;
     let is_in_compose = is_in_compose(subject);
     let is_on_one_machine = is_in_compose || has_local_zookeeper(subject);
 
@@ -49,12 +56,37 @@ pub(super) fn soften(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
         .filter(|finding| finding.severity == Severity::Warning);
     for finding in warnings {
         let costs_little = if finding.rule == LOCAL_DIRECTORY {
-            is_in_compose && !is_written(subject, finding) || has_local_zookeeper(subject)
+            // Without the processes, fctl does not know their volumes.
+            let may_be_harmless = started.processes.is_empty() || !is_written(subject, finding);
+            is_in_compose && may_be_harmless || has_local_zookeeper(subject)
         } else {
             is_on_one_machine && FOR_PRODUCTION.contains(&finding.rule)
         };
-        if is_sample && finding.rule != PLACEHOLDER || costs_little {
+        if is_sample && !(is_named && finding.rule == PLACEHOLDER) || costs_little {
             finding.severity = Severity::Info;
+        }
+    }
+}
+
+/// Makes infos of the findings in a file that a search found, but that nothing seems to give to Flink. Its
+/// secrets are published all the same.
+fn soften_leftovers(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
+    let reason = match (&subject.target.role, subject.target.discovery) {
+        (_, Discovery::OldCopy) => Some("the file seems to be an old copy"),
+        (_, Discovery::Resource) => Some("Flink does not read the resources of a jar"),
+        // CF013 says why.
+        (FileRole::Unused { .. } | FileRole::Outdated { .. }, _) => None,
+        _ => return,
+    };
+
+    for finding in findings {
+        let stays = finding.rule == SECRET || finding.rule == UNREAD_FILE && reason.is_none();
+        if stays || finding.severity == Severity::Info {
+            continue;
+        }
+        finding.severity = Severity::Info;
+        if let (Some(reason), Some(help)) = (reason, &mut finding.help) {
+            help.text = format!("{}; this is only an info, because {reason}", help.text);
         }
     }
 }
@@ -87,11 +119,13 @@ fn has_local_zookeeper(subject: &Subject<'_>) -> bool {
 }
 
 /// False for a directory to which Flink only writes when somebody asks for a savepoint, or turns on
-/// checkpoints in a job.
+/// checkpoints in a job that fctl does not see.
 fn is_written(subject: &Subject<'_>, finding: &Diagnostic) -> bool {
     let key = finding.key.as_deref().unwrap_or("");
     if options::SAVEPOINTS.contains(&key) {
         return false;
     }
-    !options::CHECKPOINTS.contains(&key) || subject.settings.checkpointing.is_on
+    !options::CHECKPOINTS.contains(&key)
+        || subject.settings.checkpointing.is_on
+        || subject.target.started.has_checkpointing_job
 }

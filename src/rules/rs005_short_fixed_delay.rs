@@ -4,7 +4,6 @@ use super::{Check, Findings, Rule, Subject};
 use crate::flink::ha::HaMode;
 use crate::flink::options::{FIXED_ATTEMPTS, FIXED_DELAY};
 use crate::flink::restart::{Strategy, StrategyName};
-use crate::flink::target::Deployment;
 use crate::report::Severity;
 use crate::words::millis;
 
@@ -17,8 +16,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 `fixed-delay` without `attempts` (the default is 1). With ZooKeeper HA, also `fixed-delay` whose attempts x delay is
 shorter than a failover can take: the ZooKeeper session timeout, at most 40 s (a server with the usual tickTime of 2 s
-grants no more). In all other cases, ten attempts or fewer. That is only an info on Kubernetes without high availability,
-where the job does not outlive the JobManager's pod anyway.
+grants no more). In all other cases, ten attempts or fewer. That is only an info without high availability: somebody has
+chosen the limit, and the job does not outlive its JobManager anyway.
 
 ## Why it matters
 A task that cannot reach something for half a minute uses up all attempts. And Flink counts the failures of a job for as
@@ -79,10 +78,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 }
 
-/// A limit that somebody has chosen matters less if the job ends with the JobManager's pod anyway.
+/// A limit that somebody has chosen matters less if the job ends with its JobManager anyway.
 fn severity_of_limit(subject: &Subject<'_>) -> Severity {
-    let is_on_kubernetes = subject.target.deployment == Deployment::Kubernetes;
-    if is_on_kubernetes && subject.settings.ha.mode.value == HaMode::None {
+    if subject.settings.ha.mode.value == HaMode::None {
         Severity::Info
     } else {
         Severity::Warning

@@ -2,8 +2,8 @@
 
 use super::subject::Subject;
 use super::{
-    cf007_nested_block, cf013_unread_file, cf019_unread_values, explained,
-    ky019_doubtful_flink_version, less_costly, old_files, unread_options,
+    cf007_nested_block, cf019_unread_values, explained, ky019_doubtful_flink_version, less_costly,
+    old_files, unread_options,
 };
 use crate::report::Diagnostic;
 
@@ -16,5 +16,4 @@ pub(super) fn remove_or_soften(subject: &Subject<'_>, findings: &mut Vec<Diagnos
     unread_options::silence(subject, findings);
     old_files::silence(subject, findings);
     less_costly::soften(subject, findings);
-    cf013_unread_file::soften_others(subject, findings);
 }

@@ -32,13 +32,17 @@ fn version(directory: &Path, args: &[&str]) -> String {
     format!("{version})")
 }
 
-/// The messages of the errors and warnings, each with its rule and file. MA022 is left out, because most
-/// compose files of these tests have only a JobManager.
+/// The messages of the errors and warnings, each with its rule and file. A missing TaskManager and
+/// missing memory sizes are left out, because the files of these tests have only what they are about.
 pub(crate) fn problems(run: &Run) -> Vec<String> {
     let report = run.json();
     let findings = report["diagnostics"].as_array().expect("a list").iter();
+    let is_about_gap = |finding: &serde_json::Value| {
+        let message = finding["message"].as_str().unwrap_or("");
+        finding["rule"] == "MA022" || message.contains("has no total memory size")
+    };
     let serious =
-        findings.filter(|finding| finding["severity"] != "info" && finding["rule"] != "MA022");
+        findings.filter(|finding| finding["severity"] != "info" && !is_about_gap(finding));
     let text = |finding: &serde_json::Value| {
         let path = finding["location"]["path"].as_str().unwrap_or("");
         let rule = finding["rule"].as_str().unwrap_or("");

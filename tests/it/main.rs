@@ -20,6 +20,7 @@ mod fake;
 mod fakes;
 mod fewer_findings;
 mod field_containers;
+mod field_leftovers;
 mod field_samples;
 mod formats;
 mod given_files;

@@ -17,6 +17,7 @@ fn target(version: Version, deployment: Deployment, distribution: Distribution) 
         version_how: FactSource::Given,
         reader: fctl::config::Reader::Legacy,
         role: FileRole::Read,
+        discovery: fctl::flink::target::Discovery::Named,
         deployment,
         deployment_how: FactSource::Given,
         distribution,

@@ -6,7 +6,8 @@ use crate::cli::shared::TargetArgs;
 use crate::config::manifest::StartedProcesses;
 use crate::config::{Config, Source};
 use crate::flink::target::{
-    self, Choice, Completeness, Deployment, Distribution, FactSource, Masters, Neighbours,
+    self, Choice, Completeness, Deployment, Discovery, Distribution, FactSource, Masters,
+    Neighbours,
 };
 use crate::flink::version::NamedVersion;
 use crate::flink::{Settings, Target, Version};
@@ -88,6 +89,7 @@ pub(super) fn build_target(
         version_how: choice.how,
         reader: choice.reader,
         role: choice.role,
+        discovery: Discovery::Named,
         deployment,
         deployment_how,
         distribution: args.distribution.unwrap_or(Distribution::Apache),

@@ -3,7 +3,8 @@
 use super::assessed::{LoadOptions, LoadedConfig};
 use super::file_text::{FileText, LoadedConfigs, known_version};
 use super::project::Project;
-use super::{embedding_file, flink_file, helmfile, readers, release};
+use super::readers::FileReaders;
+use super::{embedding_file, flink_file, helmfile, job_code, leftover, readers, release};
 use crate::advice::Advice;
 use crate::cli::shared::TargetArgs;
 use crate::commands::host::{Host, MachineInput};
@@ -108,6 +109,10 @@ pub(crate) fn load_configs(
     let mut configs = read_configs(text, args, options, input)?;
     for loaded in configs.iter_mut().flatten() {
         loaded.project.clone_from(&project);
+        loaded.target.discovery = leftover::discovery(file, loaded);
+    }
+    if options.uses_readers {
+        job_code::find_checkpointing_job(file, &mut configs);
     }
     Ok(configs)
 }
@@ -223,8 +228,14 @@ fn read_configs(
             return Ok(configs);
         }
         if text.file.by_walk && file_name == FileName::Other {
-            embedding_file::check_has_no_options(&text)?;
-            return Ok(Vec::new());
+            let Err(left_out) = embedding_file::check_has_no_options(&text) else {
+                return Ok(Vec::new());
+            };
+            // A container can get the file under one of Flink's names.
+            let readers = FileReaders::of(text.path.as_deref(), text.file);
+            if !options.uses_readers || readers.file_name().is_none() {
+                return Err(left_out);
+            }
         }
     }
 

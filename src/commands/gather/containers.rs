@@ -1,7 +1,7 @@
 //! The containers that the compose files and Dockerfiles in a directory describe, and the
 //! configuration files that these containers get from the host.
 
-use super::directory_names::{DirectoryNames, is_dockerfile_name};
+use super::directory_names::{DirectoryNames, is_dockerfile_name, is_resource};
 use crate::config::decode;
 use crate::config::dockerfile::{self, BuiltImage, GivenFile};
 use crate::config::manifest::{
@@ -175,7 +175,9 @@ fn read_levels(directory: &Path, bounds: &Bounds) -> Vec<Rc<DirectoryContainers>
         static KNOWN: RefCell<HashMap<PathBuf, Rc<DirectoryContainers>>> = RefCell::default();
     }
     let mut found = Vec::new();
-    for level in directory.ancestors().take(1 + MOST_LEVELS) {
+    // The three directories of `src/main/resources` do not count.
+    let level_count = 1 + MOST_LEVELS + if is_resource(directory) { 3 } else { 0 };
+    for level in directory.ancestors().take(level_count) {
         if !bounds.contain_real_path(level) {
             break;
         }

@@ -94,3 +94,11 @@ pub(super) fn is_dockerfile_name(name: &str) -> bool {
     let is_own = name.starts_with("dockerfile") || name.starts_with("containerfile");
     is_own || name.ends_with(".dockerfile")
 }
+
+/// True for a path among the files that Maven, Gradle and sbt put into a jar.
+pub(super) fn is_resource(path: &Path) -> bool {
+    let mut directories = path.ancestors();
+    directories.any(|directory| {
+        directory.ends_with("src/main/resources") || directory.ends_with("src/test/resources")
+    })
+}

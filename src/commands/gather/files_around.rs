@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 /// At most this many files of a directory are read.
 const MOST_FILES: usize = 100;
 
-/// True if a directory beside a compose file does not exist, and no script or Dockerfile changes its
-/// owner.
+/// True if a directory beside a compose file does not exist, and no script or Dockerfile creates it or
+/// changes its owner.
 pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds) -> bool {
     let exists = path
         .parent()
@@ -21,7 +21,10 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
         lines.any(|line| {
             let is_change =
                 line.contains("chown") || line.contains("chmod") && !line.contains("+x");
-            is_change && (line.contains(name) || line.contains('$') || line.ends_with('.'))
+            let is_creation =
+                line.contains("mkdir") && line.contains(name) && !line.contains("RUN");
+            is_creation
+                || is_change && (line.contains(name) || line.contains('$') || line.ends_with('.'))
         })
     };
     let can_change_owner = |other: &Path| other == path || is_script(other);

@@ -46,9 +46,9 @@ pub(super) fn read(
     };
     check_is_known(&text, &config)?;
     let is_foreign = is_foreign(&text, &decoded.text, &config, args)?;
-    add_lost_options(&mut choice, &text, &config, &readers);
     let added = readers.added_options(&config, choice.version);
     config.add_from_other_file(added.options);
+    add_lost_options(&mut choice, &text, &config, &readers);
     overlay(&mut config, args);
 
     let FileText {
@@ -63,6 +63,7 @@ pub(super) fn read(
     let directory = path.as_deref().and_then(Path::parent);
     let mut target = build_target(choice, &config, &file.beside, args, options);
     readers.describe(&mut target, &config, &file.bounds);
+    target.started.is_given_to_container = !readers.is_empty();
     target.completeness = added.completeness;
     if matches!(target.deployment, Deployment::Yarn | Deployment::Unknown) {
         let bounds = &file.bounds;

@@ -2,14 +2,11 @@
 
 use super::file_text::FileText;
 use super::readers::FileReaders;
-use super::unused_file::{IMAGE_VALUES, SET_BY_IMAGE};
-use crate::config::{self, Config, Entry, Reader, decode};
+use crate::config::{self, Config, Origin, Reader, decode};
 use crate::flink::same_value::comparable_values;
+use crate::flink::shipped::is_shipped;
 use crate::flink::target::{Choice, FileRole};
 use crate::flink::{Version, catalogue};
-
-/// The addresses and ports in the `config.yaml` of Flink's distribution and of its images.
-const SHIPPED_ADDRESSES: [&str; 5] = ["localhost", "0.0.0.0", "6123", "6124", "6125"];
 
 /// Completes the role of a `flink-conf.yaml` that has a `config.yaml` beside it. A container that mounts
 /// only the first file does not have the second.
@@ -39,10 +36,13 @@ fn shadowed_options(text: &FileText<'_>, config: &Config, version: Version) -> V
         let Some(entry) = shadowed.entries.get(value.entry) else {
             continue;
         };
-        let is_same = effective
-            .get(&key)
-            .is_some_and(|other| other.comparable_text == value.comparable_text);
-        if !is_same && !is_shipped(entry) && catalogue::find_option(&key, version).is_some() {
+        // What a container sets would win over both files.
+        let changes_nothing = effective.get(&key).is_some_and(|other| {
+            let origin = config.entries.get(other.entry).map(|entry| entry.origin);
+            other.comparable_text == value.comparable_text || origin == Some(Origin::OtherFile)
+        });
+        if !changes_nothing && !is_shipped(entry) && catalogue::find_option(&key, version).is_some()
+        {
             lost.push(entry.key.clone());
         }
     }
@@ -54,13 +54,4 @@ fn read_shadowed(text: &FileText<'_>) -> Option<Config> {
     let bytes = text.file.bounds.read_beside(&path)?.ok()?;
     let decoded = decode::decode(&bytes, Reader::Yaml);
     Some(config::read(&decoded, Reader::Yaml))
-}
-
-/// True for a line of Flink's own `config.yaml`. People leave that file where it is.
-fn is_shipped(entry: &Entry) -> bool {
-    let value = entry.text().to_ascii_lowercase();
-    let (key, value) = (entry.key.as_str(), value.as_str());
-    key == "env.java.opts.all"
-        || IMAGE_VALUES.contains(&(key, value))
-        || SET_BY_IMAGE.contains(&key) && SHIPPED_ADDRESSES.contains(&value)
 }

@@ -5,6 +5,8 @@ use super::containers::{
 };
 use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker, ImageVersion};
 use crate::config::{Config, Entry};
+use crate::flink::same_value::is_default;
+use crate::flink::shipped::is_supplied_by_image;
 use crate::flink::target::{FactSource, FileRole};
 use crate::flink::{Target, Version};
 use crate::io::ConfigFile;
@@ -18,32 +20,6 @@ const DEPLOYMENT_NAMES: [&str; 4] = [
     "kustomization.yaml",
     "kustomization.yml",
     "Jenkinsfile",
-];
-
-/// Options that the image sets, or for which it has a good value.
-pub(super) const SET_BY_IMAGE: [&str; 10] = [
-    "blob.server.port",
-    "env.java.opts.all",
-    "jobmanager.bind-host",
-    "jobmanager.rpc.address",
-    "jobmanager.rpc.port",
-    "query.server.port",
-    "rest.address",
-    "rest.bind-address",
-    "taskmanager.bind-host",
-    "taskmanager.host",
-];
-
-/// The other options in the configuration file of the images, with their values, and two that say "off".
-pub(super) const IMAGE_VALUES: [(&str, &str); 8] = [
-    ("high-availability", "none"),
-    ("high-availability.type", "none"),
-    ("jobmanager.execution.failover-strategy", "region"),
-    ("jobmanager.memory.process.size", "1600m"),
-    ("parallelism.default", "1"),
-    ("rest.port", "8081"),
-    ("taskmanager.memory.process.size", "1728m"),
-    ("taskmanager.numberOfTaskSlots", "1"),
 ];
 
 /// What the options begin with that some version of the image of Stateful Functions sets.
@@ -131,7 +107,7 @@ pub(super) fn unused_role(
         .into_iter()
         .filter(|container| container.process.is_some())
         .collect();
-    let mut lost_options = lost_options(config, &processes);
+    let mut lost_options = lost_options(config, &processes, target.version);
     if job_manager.origin == ImageOrigin::StatefunMaster {
         lost_options.retain(|key| !SET_BY_STATEFUN.iter().any(|start| key.starts_with(start)));
     }
@@ -174,12 +150,16 @@ fn has_usual_name(container: &DescribedContainer) -> bool {
 /// True if a container can read the file at another place than the usual one.
 fn may_use(container: &DescribedContainer, file: &Path, name: &str) -> bool {
     // Other programs do not read it, and the start script of the image knows only one directory.
-    let has_flink = container.image.is_some() || container.is_built;
+    let may_be_built_with_flink = || {
+        let dockerfile = container.dockerfile.as_deref().and_then(read_text);
+        container.is_built && dockerfile.is_none_or(|text| text.to_lowercase().contains("flink"))
+    };
+    let has_flink = || container.image.is_some() || may_be_built_with_flink();
     let has_start_script =
         container.process.is_some() && container.variables.config_directory.is_none();
     let mut host_paths = container.host_paths.iter();
     let has_file = host_paths.any(|path| file.starts_with(path));
-    container.mentioned_names.contains(&name) || has_file && has_flink && !has_start_script
+    container.mentioned_names.contains(&name) || has_file && !has_start_script && has_flink()
 }
 
 /// False if the container can have files that fctl does not see.
@@ -187,6 +167,13 @@ fn shows_files(container: &DescribedContainer) -> bool {
     let Some(process) = &container.process else {
         return true;
     };
+    // An absolute path of another machine can lead to a copy of this very file.
+    let project = container.path.ancestors().nth(2).unwrap_or(&container.path);
+    let mut config_files = container.config_files.iter();
+    if config_files.any(|file| !file.host_path.starts_with(project)) {
+        return false;
+    }
+
     if container.is_built {
         // The Dockerfile was read, and starts with Flink's image.
         let image = container.image.as_ref();
@@ -219,7 +206,11 @@ fn is_deployed_from(directory: &Path, name: &str) -> bool {
 }
 
 /// The options of the file that a compose file does not set. Those whose loss costs most come first.
-fn lost_options<'a>(config: &'a Config, containers: &[&DescribedContainer]) -> Vec<&'a str> {
+fn lost_options<'a>(
+    config: &'a Config,
+    containers: &[&DescribedContainer],
+    version: Version,
+) -> Vec<&'a str> {
     let is_set = |key: &str| {
         containers.iter().any(|container| {
             let variables = &container.variables;
@@ -230,12 +221,9 @@ fn lost_options<'a>(config: &'a Config, containers: &[&DescribedContainer]) -> V
             options.any(|(name, _)| name == key)
         })
     };
-    let is_of_image = |entry: &&Entry| {
-        let value = entry.text().to_ascii_lowercase();
-        let pair = (entry.key.as_str(), value.as_str());
-        SET_BY_IMAGE.contains(&pair.0) || IMAGE_VALUES.contains(&pair)
-    };
-    let entries = config.effective().filter(|entry| !is_of_image(entry));
+    let is_missed =
+        |entry: &&Entry| !is_supplied_by_image(entry) && !is_default(entry, &entry.key, version);
+    let entries = config.effective().filter(is_missed);
     let mut lost: Vec<&str> = entries
         .map(|entry| entry.key.as_str())
         .filter(|key| !is_set(key))

@@ -289,7 +289,10 @@ fn read_setup(service: Part<'_>) -> ContainerSetup<'_> {
         entrypoint: words(service.get("entrypoint")),
         arguments: words(service.get("command")),
         variables: read_variables(service.get("environment")),
-        has_unseen_variables: service.get("env_file").is_some() || service.get("extends").is_some(),
+        // CF018 reports a variable that is a map.
+        has_unseen_variables: service.get("env_file").is_some()
+            || service.get("extends").is_some()
+            || list(service, "environment").any(Part::is_map),
     }
 }
 

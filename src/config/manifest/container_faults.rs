@@ -85,7 +85,8 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
 
     let shows_commands = containers.show_commands();
     let mut faults = Vec::new();
-    if containers.all.iter().any(FlinkContainer::is_service) {
+    let mut of_flink = containers.all.iter().filter(|c| is_of_flink(c));
+    if of_flink.any(FlinkContainer::is_service) {
         faults.extend(containers.refusal.clone());
     }
     for configured in &all {
@@ -113,9 +114,19 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     faults
 }
 
+/// False for a service that builds an image in which nothing suggests Flink.
+fn is_of_flink(container: &FlinkContainer) -> bool {
+    let context = container.build_context.as_ref().unwrap_or(&container.image);
+    let mut texts = [&container.name, &container.image.text, &context.text].into_iter();
+    !container.is_built || container.process.is_some() || texts.any(|text| text.contains("flink"))
+}
+
 /// The directory from which a service builds its image. The caller checks whether it exists.
 fn missing_context(container: &FlinkContainer) -> Option<ContainerFault> {
-    let context = container.build_context.as_ref()?;
+    let context = container
+        .build_context
+        .as_ref()
+        .filter(|_| is_of_flink(container))?;
     let refusal = Refusal::MissingContext {
         directory: context.text.clone(),
     };

@@ -84,7 +84,7 @@ pub struct FlinkProcess {
     /// `<job arguments>`.
     pub(super) is_sample: bool,
     /// False if an argument or a variable has a value that the manifest does not show.
-    pub(super) shows_arguments: bool,
+    pub shows_arguments: bool,
     pub(super) mounts: Vec<ProcessMount>,
     pub memory_limit: Option<MemoryLimit>,
     /// `JOB_MANAGER_RPC_ADDRESS`, which the start script writes into the image's own configuration.

@@ -17,6 +17,8 @@ pub struct StartedProcesses {
     pub(super) task_managers_in_file: u64,
     /// True if a service of a compose file gets the configuration, whatever it starts.
     pub is_in_compose: bool,
+    /// True for a plain file that a compose file mounts, or that a Dockerfile copies.
+    pub is_given_to_container: bool,
     /// True if `localhost` is the container itself for each of these services.
     pub has_own_localhost: bool,
     /// True if a variable of such a service opens packages of Java.
@@ -42,6 +44,9 @@ pub struct StartedProcesses {
     /// True if the files around a FlinkDeployment install an operator before 1.7. Only looked up for Flink
     /// versions that later operators refuse.
     pub has_old_operator: bool,
+    /// True if the code of a job in the same repository turns checkpoints on. Only looked up for containers
+    /// of a compose file that have a local directory for them.
+    pub has_checkpointing_job: bool,
     /// The limits of JobManager and TaskManager in the values of a chart.
     pub chart_limits: [Option<MemoryLimit>; 2],
 }

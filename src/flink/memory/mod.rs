@@ -10,4 +10,4 @@ mod task_manager;
 
 pub use job_manager::job_manager;
 pub use parts::{JobManager, Jvm, MemoryError, TaskManager, USUAL_HEAP};
-pub use task_manager::task_manager;
+pub use task_manager::{is_replaced_buffer_count, task_manager};

@@ -4,6 +4,7 @@ use super::parts::{Jvm, MemoryError, Result, TaskManager};
 use super::sizes::{MemoryOptions, RangeOptions, Sizes, check_fraction, times};
 use crate::config::Config;
 use crate::flink::convert;
+use crate::flink::options::find_entry;
 use crate::flink::target::Deployment;
 use crate::flink::version::Version;
 use crate::words::mebibytes;
@@ -187,6 +188,12 @@ fn managed_memory(sizes: &Sizes<'_>, flink: i64) -> Result<i64> {
     let fraction = sizes.fraction(MANAGED_FRACTION)?;
     check_fraction(fraction, MANAGED_FRACTION)?;
     times(flink, fraction).ok_or(MemoryError::Value(MANAGED_FRACTION))
+}
+
+/// True for the number of network buffers, if other options set the size of the network.
+pub fn is_replaced_buffer_count(key: &str, config: &Config, version: Version) -> bool {
+    let is_set = |option: &&'static str| find_entry(option, config, version).is_some();
+    key == BUFFERS && NETWORK.iter().any(is_set)
 }
 
 /// The size of the network if the number of its buffers is set. This option exists up to 1.20 and

@@ -44,6 +44,11 @@ impl Bounds {
         self.0.is_some()
     }
 
+    /// The part of a found path below the searched directory. `None` if the user named the file.
+    pub(crate) fn below_root<'a>(&self, path: &'a Path) -> Option<&'a Path> {
+        path.strip_prefix(&self.0.as_ref()?.given).ok()
+    }
+
     /// The path after all links were followed. `None` if it does not exist.
     pub fn real_path(&self, path: &Path) -> Option<PathBuf> {
         let metadata = path.symlink_metadata().ok()?;
@@ -61,7 +66,7 @@ impl Bounds {
     /// longer than reading the file.
     fn real_path_below_root(&self, path: &Path) -> Option<PathBuf> {
         let root = self.0.as_ref()?;
-        let rest = path.strip_prefix(&root.given).ok()?;
+        let rest = self.below_root(path)?;
         let mut parts = rest.components();
         let is_plain = parts.all(|part| matches!(part, Component::Normal(_)));
         is_plain.then(|| root.real.join(rest))

@@ -1,0 +1,276 @@
+//! Lines and files that have no effect on a cluster, and those that only seem to have none.
+
+use crate::field_samples::severities;
+use crate::support::fctl;
+
+const NONE: [&str; 0] = [];
+const TINY: &str = "jobmanager.memory.process.size: 500m\n";
+const SIZES: &str =
+    "jobmanager.memory.process.size: 1600m\ntaskmanager.memory.process.size: 1728m\n";
+
+fn of_file(rule: &str, text: &str) -> Vec<String> {
+    severities(rule, &[("flink-conf.yaml", text)])
+}
+
+/// A compose file with a JobManager and a TaskManager. Both get these fields.
+fn compose(fields: &str) -> String {
+    let fields = fields.replace('\n', "\n    ");
+    let service = |name: &str| {
+        format!("  {name}:\n    image: flink:1.20.1\n    command: {name}\n    {fields}\n")
+    };
+    format!(
+        "services:\n{}{}",
+        service("jobmanager"),
+        service("taskmanager")
+    )
+}
+
+fn mount(source: &str) -> String {
+    format!("volumes: [\"{source}:/opt/flink/conf/flink-conf.yaml\"]")
+}
+
+#[test]
+fn a_search_only_mentions_mistakes_in_old_copies_and_resources() {
+    for path in [
+        "backup/flink-conf.yaml",
+        "job/src/main/resources/flink-conf.yaml",
+    ] {
+        assert_eq!(severities("KY008", &[(path, TINY)]), ["info"], "{path}");
+
+        let text = compose(&mount(&format!("./{path}")));
+        let mounted = severities("KY008", &[(path, TINY), ("compose.yaml", &text)]);
+        assert!(mounted.contains(&"error".to_owned()), "{path}");
+    }
+    assert_eq!(
+        severities("KY008", &[("conf/flink-conf.yaml", TINY)]),
+        ["error"]
+    );
+}
+
+#[test]
+fn an_old_copy_that_is_named_is_checked_fully() {
+    let dir = tempfile::tempdir().expect("a directory");
+    std::fs::create_dir(dir.path().join("old")).expect("a directory");
+    std::fs::write(dir.path().join("old/flink-conf.yaml"), TINY).expect("a file");
+
+    let code_of = |args: &[&str]| fctl(args.iter().copied()).dir(dir.path()).run().code;
+    assert_eq!(code_of(&["validate", "--recursive", "."]), 0);
+    assert_eq!(code_of(&["validate", "--recursive", "old"]), 1);
+    assert_eq!(code_of(&["validate", "old/flink-conf.yaml"]), 1);
+}
+
+#[test]
+fn a_secret_in_an_unused_file_is_published_too() {
+    let secret = "s3.secret-key: q7Lw2Zr9Xk4Tn8Vb1Hs6Jd3Fy5Gc0Pm2Ua7Ee4R\n";
+    let text = compose("restart: always");
+    let files = [("flink-conf.yaml", secret), ("compose.yaml", &text)];
+    assert_eq!(severities("CF013", &files), ["warning"]);
+    assert_eq!(severities("KY006", &files), ["warning"]);
+    assert_eq!(
+        severities("KY006", &[("old/flink-conf.yaml", secret)]),
+        ["warning"]
+    );
+}
+
+#[test]
+fn a_file_is_unused_only_if_flink_misses_something() {
+    let with_compose = |options: &str, text: &str| {
+        severities(
+            "CF013",
+            &[("conf/flink-conf.yaml", options), ("compose.yaml", text)],
+        )
+    };
+    let without_mount = compose("restart: always");
+    assert_eq!(
+        with_compose("rest.bind-port: 9000\n", &without_mount),
+        ["warning"]
+    );
+    assert_eq!(
+        with_compose("rest.bind-port: 8081\n", &without_mount),
+        ["info"]
+    );
+
+    let of_other_machine = compose(&mount("/srv/harbour/conf/flink-conf.yaml"));
+    assert_eq!(
+        with_compose("rest.bind-port: 9000\n", &of_other_machine),
+        NONE
+    );
+}
+
+#[test]
+fn an_image_without_flink_does_not_use_the_file_that_it_copies() {
+    let text = format!("{}  web:\n    build: .\n", compose("restart: always"));
+    let with_base = |image: &str| {
+        let dockerfile = format!("FROM {image}\nCOPY conf /conf\n");
+        let files = [
+            ("conf/flink-conf.yaml", TINY),
+            ("compose.yaml", &text),
+            ("Dockerfile", &dockerfile),
+        ];
+        severities("CF013", &files)
+    };
+    assert_eq!(with_base("nginx"), ["warning"]);
+    assert_eq!(with_base("flink:1.20"), NONE);
+}
+
+#[test]
+fn an_ignored_file_loses_nothing_that_the_containers_set() {
+    let with_properties = |properties: &str| {
+        let fields = format!(
+            "volumes: [./conf:/opt/flink/conf]\nenvironment: {{FLINK_PROPERTIES: \"{properties}\"}}"
+        );
+        let files = [
+            ("conf/flink-conf.yaml", SIZES),
+            ("conf/config.yaml", "parallelism.default: 4\n"),
+            ("compose.yaml", &compose(&fields)),
+        ];
+        severities("CF013", &files)
+    };
+    assert_eq!(with_properties("rest.port: 8082"), ["warning"]);
+    assert_eq!(with_properties("parallelism.default: 8"), ["info"]);
+}
+
+#[test]
+fn a_mounted_file_counts_under_any_name_and_needs_its_own_sizes() {
+    for name in ["flink-conf.yaml", "cluster_settings.yaml"] {
+        let with_options = |options: &str, fields: &str| {
+            let text = compose(&format!("{}\n{fields}", mount(&format!("./{name}"))));
+            severities("KY008", &[(name, options), ("compose.yaml", &text)])
+        };
+        let address = "jobmanager.rpc.address: jobmanager\n";
+        assert_eq!(with_options(address, ""), ["error"], "{name}");
+        assert_eq!(with_options(&format!("{address}{SIZES}"), ""), NONE);
+        assert_eq!(with_options(address, "env_file: .env"), NONE);
+
+        let variable = format!("environment: {{FLINK_PROPERTIES: {SIZES:?}}}");
+        assert_eq!(with_options(address, &variable), NONE);
+    }
+}
+
+#[test]
+fn a_job_that_turns_checkpoints_on_needs_a_shared_directory() {
+    let text = compose("environment: {FLINK_PROPERTIES: \"state.checkpoints.dir: file:///tmp/c\"}");
+    let with_code =
+        |path: &str, code: &str| severities("HA007", &[("compose.yaml", &text), (path, code)]);
+    let java = "env.enableCheckpointing(5000);\n";
+    assert_eq!(with_code("job/src/main/java/Job.java", java), ["warning"]);
+    assert_eq!(
+        with_code("job.py", "env.enable_checkpointing(5000)\n"),
+        ["warning"]
+    );
+    assert_eq!(with_code("Job.java", &format!("// {java}")), ["info"]);
+    assert_eq!(with_code("src/test/JobTest.java", java), ["info"]);
+}
+
+#[test]
+fn a_directory_can_be_on_a_volume_if_several_compose_files_mount_the_file() {
+    let options = "high-availability.type: zookeeper\nhigh-availability.storageDir: file:///ha\n";
+    let text = compose("volumes: [./flink-conf.yaml:/opt/flink/conf/flink-conf.yaml, ha:/ha]");
+    let files = [
+        ("flink-conf.yaml", options),
+        ("compose.yaml", &text),
+        ("compose.large.yaml", &text),
+    ];
+    assert_eq!(severities("HA007", &files), ["info"]);
+}
+
+#[test]
+fn a_line_that_loses_is_an_info_if_nobody_misses_it() {
+    let twice = |first: &str, second: &str| {
+        let key = "taskmanager.memory.process.size";
+        of_file("CF003", &format!("{key}: {first}\n{key}: {second}\n"))
+    };
+    assert_eq!(twice("2048mb", "2 g"), ["info"]);
+    assert_eq!(twice("1728m", "4g"), ["info"]);
+    assert_eq!(twice("4g", "1728m"), ["warning"]);
+
+    let old_heap = |size: &str| {
+        let text = format!("jobmanager.heap.size: {size}\njobmanager.memory.heap.size: 2g\n");
+        of_file("KY007", &text)
+    };
+    assert_eq!(old_heap("1024m"), ["info"]);
+    assert_eq!(old_heap("8g"), ["warning"]);
+}
+
+#[test]
+fn a_correction_that_changes_nothing_is_an_info() {
+    assert_eq!(
+        of_file("CF001", "rest.port: 1\ntaskmanager.rpc.hostname=a\n"),
+        ["info"]
+    );
+    assert_eq!(
+        of_file("CF001", "rest.port: 1\ntaskmanager.host=a\n"),
+        ["warning"]
+    );
+
+    let switch = "execution.checkpointing: true\n";
+    assert_eq!(of_file("KY001", switch), ["warning"]);
+    let with_interval = format!("{switch}execution.checkpointing.interval: 10 s\n");
+    assert_eq!(of_file("KY001", &with_interval), ["info"]);
+}
+
+#[test]
+fn the_number_of_buffers_is_not_read_beside_a_size_of_the_network() {
+    let buffers = format!("{SIZES}taskmanager.network.numberOfBuffers: many\n");
+    assert_eq!(of_file("KY004", &buffers), ["error"]);
+    let with_size = format!("{buffers}taskmanager.memory.network.min: 64m\n");
+    assert_eq!(of_file("KY004", &with_size), ["info"]);
+}
+
+#[test]
+fn flink_reads_an_indented_line_with_a_complete_key() {
+    let text = format!("pipeline:\n  name: orders\n  {TINY}  rest.port: 8081\n");
+    assert_eq!(of_file("KY008", &text), ["error"]);
+
+    let args = ["validate", "--stdin-filename", "flink-conf.yaml", "-"];
+    let run = fctl(args).stdin(text).run();
+    assert!(run.stdout.contains("`pipeline.name`\n"), "{}", run.stdout);
+}
+
+#[test]
+fn a_chosen_number_of_attempts_matters_with_high_availability() {
+    let limit = "restart-strategy.type: fixed-delay\nrestart-strategy.fixed-delay.attempts: 3\n";
+    assert_eq!(of_file("RS005", limit), ["info"]);
+    let with_ha = format!("{limit}high-availability.type: kubernetes\n");
+    assert_eq!(of_file("RS005", &with_ha), ["warning"]);
+}
+
+#[test]
+fn a_missing_directory_of_another_program_is_not_reported() {
+    let with_service = |name: &str| {
+        let text = format!(
+            "{}  {name}:\n    build: ./{name}\n",
+            compose("restart: always")
+        );
+        severities("MA020", &[(".git/HEAD", ""), ("compose.yaml", &text)])
+    };
+    assert_eq!(with_service("web"), NONE);
+    assert_eq!(with_service("flink-client"), ["error"]);
+}
+
+#[test]
+fn a_refused_variable_is_not_also_a_missing_address() {
+    let text = compose(
+        "environment:\n  - FLINK_PROPERTIES=jobmanager.rpc.address: jobmanager\n    rest.port: 8081",
+    );
+    let files = [("compose.yaml", text.as_str())];
+    assert!(!severities("CF018", &files).is_empty());
+    assert_eq!(severities("XF009", &files), NONE);
+}
+
+#[test]
+fn a_directory_that_a_script_creates_is_not_created_by_docker() {
+    let text = compose(
+        "volumes: [./state:/state]\nenvironment: {FLINK_PROPERTIES: \"state.checkpoints.dir: file:///state\"}",
+    );
+    let with_script =
+        |script: &str| severities("CP011", &[("compose.yaml", &text), ("up.sh", script)]);
+    assert_eq!(with_script("docker compose up\n"), ["warning"]);
+    assert_eq!(with_script("mkdir -p state\n"), NONE);
+}
+
+#[test]
+fn a_search_only_mentions_an_example_that_nobody_filled_in() {
+    let text = "services:\n  job:\n    image: flink:1.20.1\n    command: standalone-job --job-classname com.job.ClassName\n";
+    assert_eq!(severities("CF012", &[("compose.yaml", text)]), ["info"]);
+}
