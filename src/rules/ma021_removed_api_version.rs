@@ -12,7 +12,8 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 The `apiVersion` of Deployments and StatefulSets that start Flink: Kubernetes 1.16 removed `extensions/v1beta1`,
-`apps/v1beta1` and `apps/v1beta2`.
+`apps/v1beta1` and `apps/v1beta2`. In the template of a Helm chart, the line counts if no condition can turn it off, or if
+the chart's `values.yaml` turns it on.
 
 ## Why it matters
 `kubectl apply` says `no matches for kind \"Deployment\" in version \"extensions/v1beta1\"`, and creates no pod.

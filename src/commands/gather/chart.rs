@@ -113,6 +113,17 @@ pub(super) fn known_template_options(text: &FileText<'_>, content: &str) -> Opti
     Some(inner)
 }
 
+/// Adds the objects of a template that are known from the default values of its chart.
+pub(super) fn add_template_objects(text: &FileText<'_>, content: &str, manifest: &mut Manifest) {
+    if manifest::has_templated_object(content)
+        && let Some((_, values)) = find_chart(text)
+    {
+        let document = documents(&values).find_map(|(_, document)| document.ok());
+        let root = document.as_ref().and_then(Document::root);
+        manifest::add_templated_objects(manifest, content, &values, root);
+    }
+}
+
 /// Gives the image of a chart to the ConfigMaps of a template that is valid YAML as it stands. The pods
 /// are in other templates, which are not.
 pub(super) fn add_chart_image(text: &FileText<'_>, manifest: &mut Manifest) {

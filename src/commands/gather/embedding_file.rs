@@ -48,6 +48,9 @@ pub(super) fn read(
 
     compose_checks::remove_refuted_faults(text, &mut manifest);
     related_files::find_callers(text, &mut manifest);
+    if options.uses_readers {
+        chart::add_template_objects(text, &content, &mut manifest);
+    }
     if !manifest.is_empty() {
         check_encoding(text, encoding, is_object)?;
         for inner in &mut manifest.inner {

@@ -6,3 +6,4 @@
 pub mod chart;
 pub mod helmfile;
 pub mod template_lines;
+pub mod template_outline;

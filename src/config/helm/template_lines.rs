@@ -1,7 +1,8 @@
 //! The lines of a chart's template, as far as they are known without running Helm.
 //!
-//! fctl knows literal text, `{{ .Values.a.b }}` and `{{ if .Values.a.b }}`. Every other action makes its
-//! line unknown, and every other condition or loop makes all lines inside of it unknown.
+//! fctl knows literal text, `{{ .Values.a.b }}`, the same with `| quote`, and
+//! `{{ if .Values.a.b }}`. Every other action makes its line unknown, and every other condition or
+//! loop makes all lines inside of it unknown.
 
 use crate::config::secrets::is_sensitive;
 use crate::config::yaml::document::Part;
@@ -18,6 +19,8 @@ pub struct TemplateLine<'a> {
     pub written: &'a str,
     /// What Helm makes of it. `None` if that is not known.
     pub rendered: Option<String>,
+    /// True if Helm surely writes the line. Its text can still be unknown.
+    pub is_certain: bool,
 }
 
 /// The lines of a template, without those that the values turn off. `values` is the root of `values.yaml`.
@@ -31,6 +34,7 @@ pub fn template_lines<'a>(text: &'a str, values: Option<Part<'_>>) -> Vec<Templa
         let (length, actions) = read_line(&text[start..]);
         let written = text[start..start + length].trim_end();
         let was_on = conditions.is_on();
+        let depth = conditions.open.len();
         let control_count = actions
             .iter()
             .filter(|action| conditions.apply(action, values))
@@ -47,6 +51,7 @@ pub fn template_lines<'a>(text: &'a str, values: Option<Part<'_>>) -> Vec<Templa
                 start,
                 written,
                 rendered,
+                is_certain: was_on == Some(true) && conditions.open.len() == depth,
             });
         }
         start += length;
@@ -161,10 +166,20 @@ fn render(written: &str, actions: &[&str], values: Option<Part<'_>>) -> Option<S
             return None;
         }
         rendered.push_str(before);
-        rendered.push_str(printed_text(look_up(inner_text(action), values)?)?);
+        rendered.push_str(&action_text(inner_text(action), values)?);
         rest = after;
     }
     Some(rendered + rest)
+}
+
+/// What Helm prints for `.Values.a.b` or `.Values.a.b | quote`: `2g` or `"2g"`.
+fn action_text(action: &str, values: Option<Part<'_>>) -> Option<String> {
+    let Some((expression, function)) = action.split_once('|') else {
+        return printed_text(look_up(action, values)?).map(str::to_owned);
+    };
+    let text = printed_text(look_up(expression, values)?)?;
+    let needs_escapes = text.contains(['"', '\\']);
+    (function.trim() == "quote" && !needs_escapes).then(|| format!("\"{text}\""))
 }
 
 /// A value, if Helm prints it as it is written. `None` also for an empty one, which users have to set.

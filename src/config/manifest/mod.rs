@@ -56,6 +56,7 @@ mod service_link;
 mod spec_options;
 mod started;
 mod template;
+mod templated_object;
 mod unread_variables;
 mod unwritable_directory;
 mod workload;
@@ -85,6 +86,7 @@ pub use related::{ObjectIndex, RelatedObjects};
 pub use search::{find, find_in_values};
 pub use service_link::add_callers;
 pub use started::StartedProcesses;
+pub use templated_object::{add_templated_objects, has_templated_object};
 pub use unwritable_directory::{LOCAL_DIRECTORIES, first_local_directory, is_host_directory};
 
 #[cfg(test)]

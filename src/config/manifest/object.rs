@@ -242,6 +242,15 @@ impl Object {
             .map(|mount| mount.volume_kind.as_str())
     }
 
+    /// For an object whose pod templates are only known in part. Each path can then be on a volume.
+    pub(super) fn forget_pod_templates(&mut self) {
+        self.containers_without_image.clear();
+        self.mounts = vec![Mount {
+            path: "/".to_owned(),
+            volume_kind: "volume".to_owned(),
+        }];
+    }
+
     /// `FlinkDeployment orders`.
     pub fn title(&self) -> String {
         match &self.name {

@@ -3,6 +3,9 @@
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 
+/// Stands for a text that Helm fills in. The rules take it for a placeholder.
+pub(super) const UNKNOWN_TEXT: &str = "{{ }}";
+
 /// The text of a scalar with its place.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PlacedText {
@@ -24,7 +27,7 @@ impl PlacedText {
     pub(super) fn of_field(part: Part<'_>) -> Option<Self> {
         if part.is_expression() {
             return Some(Self {
-                text: "{{ }}".to_owned(),
+                text: UNKNOWN_TEXT.to_owned(),
                 span: part.span(),
             });
         }

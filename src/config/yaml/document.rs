@@ -2,7 +2,7 @@
 
 use super::tree::{self, Failure, Id, Kind, Tree};
 use crate::config::source::{Span, line_spans};
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 /// A document of a text.
 #[derive(Debug)]
@@ -73,6 +73,16 @@ impl Document {
     pub fn root(&self) -> Option<Part<'_>> {
         let tree = &self.tree;
         tree.root.map(|id| Part { tree, id })
+    }
+
+    /// Gives scalars other texts, as if these stood there in quotes. `texts` has them by the starts of
+    /// the scalars.
+    pub fn replace_scalars(&mut self, texts: &HashMap<usize, String>) {
+        for node in &mut self.tree.nodes {
+            if let (Kind::Scalar(..), Some(text)) = (&node.kind, texts.get(&node.span.start)) {
+                node.kind = Kind::Scalar(text.clone(), false);
+            }
+        }
     }
 }
 

@@ -1,0 +1,268 @@
+//! The objects in the template of a chart, as far as they are known without running Helm.
+
+use super::container_fault::{ContainerFault, FaultKind, removed_api};
+use super::embedded_config::{EmbeddedConfig, Manifest};
+use super::placed_text::UNKNOWN_TEXT;
+use super::search::find_in_values;
+use super::workload::{image_maker, starts_pods};
+use crate::config::entries::{Entry, NoteKind};
+use crate::config::helm::template_outline::{Insertion, OutlineLine, outline, top_line};
+use crate::config::source::Span;
+use crate::config::yaml::document::{Document, Part, read_document};
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+const OPTIONS: &str = "flinkConfiguration";
+const POD_TEMPLATE: &str = "podTemplate";
+
+/// A FlinkDeployment is only checked if all of its unknown lines belong to these fields. No rule
+/// depends on them, apart from the first two, for which unknown lines are taken into account.
+const OPTIONAL_FIELDS: [&str; 10] = [
+    OPTIONS,
+    POD_TEMPLATE,
+    "metadata",
+    "logConfiguration",
+    "ingress",
+    "imagePullPolicy",
+    "restartNonce",
+    "args",
+    "entryClass",
+    "cpu",
+];
+
+/// The parts of a pod template that say nothing about the volumes of Flink's container.
+const WITHOUT_VOLUMES: [&str; 10] = [
+    "metadata",
+    "env",
+    "envFrom",
+    "image",
+    "imagePullSecrets",
+    "resources",
+    "tolerations",
+    "nodeSelector",
+    "affinity",
+    "securityContext",
+];
+
+/// True if a text may be a template with an object that [`add_templated_objects`] reads.
+pub fn has_templated_object(text: &str) -> bool {
+    let words = ["kind: FlinkDeployment", "apps/v1beta", "extensions/v1beta1"];
+    text.contains("{{") && words.iter().any(|word| text.contains(word))
+}
+
+/// Adds the FlinkDeployments of a template that is not valid YAML as it stands, and the objects with a
+/// removed API version. `values_text` is the chart's `values.yaml`, and `values` its root.
+pub fn add_templated_objects(
+    manifest: &mut Manifest,
+    text: &str,
+    values_text: &str,
+    values: Option<Part<'_>>,
+) {
+    let documents = outline(text, values).unwrap_or_default();
+    let masked = mask_unknown_text(text, &documents);
+    let mut removed_apis = Vec::new();
+
+    for document in &documents {
+        let kind = top_line(document, "kind").filter(|line| line.line.is_certain);
+        match kind.and_then(OutlineLine::known_word) {
+            Some("FlinkDeployment") if !has_deployment(manifest, span_of(document)) => {
+                let Some(mut found) = read_deployment(&masked, document) else {
+                    continue;
+                };
+                manifest.secrets.append(&mut found.secrets);
+                for mut inner in found.inner {
+                    manifest.secrets.extend(secrets_of(&inner));
+                    if inner.object.as_ref().is_some_and(|o| o.is_deployment()) {
+                        remove_unknown_parts(&mut inner, document, values_text);
+                        manifest.add_known_options(inner);
+                    }
+                }
+            }
+            Some(kind) if starts_pods(kind) && starts_flink(document) => {
+                removed_apis.extend(removed_api_fault(document));
+            }
+            _ => {}
+        }
+    }
+
+    add_removed_apis(manifest, removed_apis);
+}
+
+fn span_of(document: &[OutlineLine<'_>]) -> Span {
+    let start = document.first().map_or(0, |first| first.line.start);
+    let last = document.last().map(|last| &last.line);
+    Span::new(
+        start,
+        last.map_or(0, |last| last.start + last.written.len()),
+    )
+}
+
+/// True if the FlinkDeployment at a place was read already, because it is valid YAML.
+fn has_deployment(manifest: &Manifest, place: Span) -> bool {
+    manifest.inner.iter().any(|inner| {
+        let is_deployment = inner.object.as_ref().is_some_and(|o| o.is_deployment());
+        is_deployment && (place.start..place.end).contains(&inner.start())
+    })
+}
+
+fn secrets_of(inner: &EmbeddedConfig) -> impl Iterator<Item = Entry> {
+    let entries = inner.config.entries.iter();
+    entries.filter(|entry| entry.secret).cloned()
+}
+
+/// The template as YAML with the same places. Unknown lines become blanks, and each value with an
+/// action becomes a row of `x`.
+fn mask_unknown_text(text: &str, documents: &[Vec<OutlineLine<'_>>]) -> String {
+    let blank = |byte: u8| if byte == b'\n' { byte } else { b' ' };
+    let mut masked: Vec<u8> = text.bytes().map(blank).collect();
+
+    let lines = documents.iter().flatten();
+    for outlined in lines.filter(|outlined| outlined.line.is_certain) {
+        let written = outlined.line.written;
+        let target = &mut masked[outlined.line.start..][..written.len()];
+        let kept_bytes = match outlined.insertion {
+            Insertion::Nothing => written.len(),
+            Insertion::Value(start) => {
+                target.fill(b'x');
+                start
+            }
+            Insertion::Structure => outlined.key.and(written.find(':')).map_or(0, |at| at + 1),
+        };
+        target[..kept_bytes].copy_from_slice(&written.as_bytes()[..kept_bytes]);
+    }
+    String::from_utf8_lossy(&masked).into_owned()
+}
+
+/// True if it is not known which keys a line adds.
+fn hides_keys(line: &OutlineLine<'_>) -> bool {
+    !line.line.is_certain || line.insertion == Insertion::Structure
+}
+
+/// The configurations in a FlinkDeployment. `None` if too little is known about it.
+fn read_deployment(masked: &str, lines: &[OutlineLine<'_>]) -> Option<Manifest> {
+    let mut unknown_lines = lines.iter().filter(|line| hides_keys(line));
+    let replaces_field = |line: &OutlineLine<'_>| {
+        let is_inserted = matches!(line.insertion, Insertion::Value(_));
+        let maps = [
+            "spec",
+            "job",
+            "jobManager",
+            "taskManager",
+            "resource",
+            OPTIONS,
+        ];
+        is_inserted && line.key.is_some_and(|key| maps.contains(&key))
+    };
+    if !unknown_lines.all(|line| line.is_below_any(&OPTIONAL_FIELDS))
+        || lines.iter().any(replaces_field)
+    {
+        return None;
+    }
+
+    let mut document = read_document(masked, span_of(lines)).ok()?;
+    let inserted_values: HashMap<usize, String> = lines.iter().filter_map(inserted_value).collect();
+    document.replace_scalars(&inserted_values);
+    Some(find_in_values(masked, &document))
+}
+
+/// The value that the actions of a line write, with its place in the template.
+fn inserted_value(outlined: &OutlineLine<'_>) -> Option<(usize, String)> {
+    let Insertion::Value(start) = outlined.insertion else {
+        return None;
+    };
+    let rendered = outlined.line.rendered.as_deref();
+    let document = rendered
+        .and_then(|line| line.get(start..))
+        .and_then(|value| read_document(value, Span::new(0, value.len())).ok());
+    let root = document.as_ref().and_then(Document::root);
+    let text = root.and_then(Part::text).unwrap_or(UNKNOWN_TEXT);
+    Some((outlined.line.start + start, text.to_owned()))
+}
+
+/// Removes the options and volumes that unknown lines can change.
+fn remove_unknown_parts(inner: &mut EmbeddedConfig, lines: &[OutlineLine<'_>], values_text: &str) {
+    let option_lines = || lines.iter().filter(|line| line.is_below_any(&[OPTIONS]));
+    let hidden_lines = || option_lines().filter(|line| hides_keys(line));
+    let hidden_keys: HashSet<&str> = hidden_lines().filter_map(|line| line.key).collect();
+    let takes_values = hidden_lines().any(|line| line.insertion == Insertion::Structure);
+    let inserted_keys: HashSet<&str> = option_lines()
+        .filter(|line| line.insertion != Insertion::Nothing)
+        .filter_map(|line| line.key)
+        .collect();
+
+    inner.config.entries.retain(|entry| {
+        let key = entry.key.as_str();
+        let is_replaced = hidden_keys.contains(key) || takes_values && values_text.contains(key);
+        // A secret from the values does not stand in this file.
+        let is_unknown =
+            entry.text() == UNKNOWN_TEXT || entry.secret && inserted_keys.contains(key);
+        !is_replaced && !is_unknown
+    });
+    // The field and the option that it replaces can have the same unknown value.
+    let notes = &mut inner.config.notes;
+    notes.retain(|note| !matches!(note.kind, NoteKind::ReplacedBySpec { .. }));
+    inner.exact = false;
+
+    let hides_volumes = lines.iter().any(|line| {
+        let is_unknown = line.line.rendered.is_none()
+            || line.key == Some(POD_TEMPLATE) && line.insertion != Insertion::Nothing;
+        is_unknown && line.is_below_any(&[POD_TEMPLATE]) && !line.is_below_any(&WITHOUT_VOLUMES)
+    });
+    let hides_images = lines
+        .iter()
+        .any(|line| hides_keys(line) && line.key == Some("image"));
+    if let Some(object) = inner
+        .object
+        .as_mut()
+        .filter(|_| hides_volumes || hides_images)
+    {
+        Arc::make_mut(object).forget_pod_templates();
+    }
+}
+
+/// True if a container has an image of Flink, or an unknown image and the name of one of its processes.
+fn starts_flink(document: &[OutlineLine<'_>]) -> bool {
+    let names_process = || {
+        let mut names = document
+            .iter()
+            .filter(|line| line.is_below_any(&["name", "args"]) && !line.is_below_any(&["env"]));
+        names.any(|line| {
+            ["jobmanager", "taskmanager"]
+                .iter()
+                .any(|name| line.line.written.contains(name))
+        })
+    };
+    let images = document.iter().filter(|line| line.key == Some("image"));
+    let known_images: Vec<Option<&str>> = images.map(OutlineLine::known_word).collect();
+    known_images
+        .iter()
+        .flatten()
+        .any(|image| image_maker(image).is_some())
+        || known_images.contains(&None) && names_process()
+}
+
+fn removed_api_fault(document: &[OutlineLine<'_>]) -> Option<ContainerFault> {
+    let outlined = top_line(document, "apiVersion").filter(|line| line.line.is_certain)?;
+    let removed = removed_api(outlined.known_word()?)?;
+    let start = outlined.line.start + outlined.line.written.find(removed)?;
+    let place = Span::new(start, start + removed.len());
+    Some(ContainerFault::new(FaultKind::RemovedApi(removed), place))
+}
+
+/// Adds one fault for all of these objects, unless the file has one already.
+fn add_removed_apis(manifest: &mut Manifest, faults: Vec<ContainerFault>) {
+    let mut known = manifest
+        .inner
+        .iter()
+        .flat_map(|inner| &inner.started.faults);
+    let is_reported = known.any(|fault| matches!(fault.kind, FaultKind::RemovedApi(_)));
+    let mut faults = faults.into_iter();
+    let Some(mut first) = faults.next().filter(|_| !is_reported) else {
+        return;
+    };
+
+    first.other_places = faults.map(|fault| fault.place).collect();
+    let mut inner = EmbeddedConfig::without_options("known lines of the template".to_owned());
+    inner.started.faults = vec![first];
+    manifest.add_known_options(inner);
+}
