@@ -46,7 +46,8 @@ the jobs. If the path is shared by NFS, give `--assume-shared`.
 
 ## Flink versions
 All. An error if `masters` lists two hosts, or if the directory is deleted with the pod, else a warning. In compose files,
-it is a warning. If another file has the volumes, as for the values of a Helm chart, it is an info.",
+it is a warning. If another file has the volumes, as for the values of a Helm chart, it is an info. It is a warning
+if the chart is beside the values, has no subcharts, and no template or value can mount a volume at the directory.",
     check: Check::Config(check),
 };
 
@@ -110,7 +111,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let is_lost = reason.is_deleted() && !is_compose_file;
     let severity = if host_count > 1 || is_lost {
         Severity::Error
-    } else if may_have_volume(subject) {
+    } else if may_have_volume(subject) && !chart_lacks_volume(subject, entry) {
         Severity::Info
     } else {
         Severity::Warning
@@ -160,6 +161,24 @@ fn may_have_volume(subject: &Subject<'_>) -> bool {
     let shows_volumes =
         subject.flink_deployment().is_some() || !subject.target.started.processes.is_empty();
     is_for_containers && !shows_volumes
+}
+
+/// True for the values of a chart that cannot mount a volume at the directory of an option.
+fn chart_lacks_volume(subject: &Subject<'_>, entry: &Entry) -> bool {
+    let mount_paths = subject.target.started.chart_mount_paths.as_ref();
+    let (Some(mount_paths), Ok(directory)) = (mount_paths, Path::parse(&entry.text())) else {
+        return false;
+    };
+
+    // Flink adds the cluster-id to the directory, so a volume below it can have the files, too.
+    let directory = std::path::Path::new(&directory.path);
+    let has_volume = mount_paths
+        .iter()
+        .map(std::path::Path::new)
+        .any(|mount_path| directory.starts_with(mount_path) || mount_path.starts_with(directory));
+    let mut entries = subject.config.entries.iter();
+    let has_pod_template = entries.any(|entry| entry.key.contains("pod-template"));
+    directory.has_root() && !has_volume && !has_pod_template
 }
 
 /// The first option with a local directory, with its name.

@@ -116,3 +116,46 @@ fn a_removed_api_version_counts_outside_of_conditions() {
     assert_eq!(of_chart("MA021", "image: nginx\n", PODS), "");
     assert_eq!(of_chart("MA021", "image: flink:1.20\n", &conditional), "");
 }
+
+#[test]
+fn a_chart_that_cannot_mount_the_storage_directory() {
+    let values = "options: |\n  high-availability.type: kubernetes\n  high-availability.storageDir: /data/ha\n  jobmanager.rpc.port: 6123\n";
+    for (more, expected) in [
+        ("", "warning"),
+        (
+            "            - name: ha\n              mountPath: /data\n",
+            "info",
+        ),
+        (
+            "            - name: ha\n              mountPath: /database\n",
+            "warning",
+        ),
+        (
+            "            - name: ha\n              mountPath: {{ .Values.path }}\n",
+            "info",
+        ),
+        ("            - {name: ha, mountPath: /data}\n", "info"),
+        (
+            "            {{- toYaml .Values.mounts | nindent 12 }}\n",
+            "info",
+        ),
+        ("{{ include \"more\" . }}\n", "info"),
+    ] {
+        let template = format!("{PODS}{more}");
+        assert_eq!(of_chart("HA007", values, &template), expected, "{more}");
+    }
+    assert_eq!(of_chart("HA007", values, "{{ include \"all\" . }}"), "info");
+}
+
+#[test]
+fn the_memory_of_a_template_replaces_the_option_in_the_values() {
+    let values = "flinkConfiguration:\n  taskmanager.memory.process.size: 2Gi\n";
+    let template = DEPLOYMENT.replace(
+        "MORE",
+        "    {{- toYaml .Values.flinkConfiguration | nindent 4 }}",
+    );
+    assert_eq!(of_chart("KY004", values, &template), "");
+
+    let without_size = template.replace("memory: {{ include \"memory\" . }}", "cpu: 1");
+    assert_eq!(of_chart("KY004", values, &without_size), "error");
+}

@@ -4,6 +4,7 @@ use super::assessed::LoadedConfig;
 use super::file_text::{FileText, LoadedConfigs};
 use super::values_file::ValuesFile;
 use crate::config::helm::chart::{ChartTemplates, UnreadValues};
+use crate::config::helm::chart_pods::ChartPods;
 use crate::config::helm::template_lines::MOST_TEMPLATE_BYTES;
 use crate::config::manifest::{self, EmbeddedConfig, Form, ImageVersion, Manifest};
 use crate::config::yaml::document::{Document, documents, documents_in};
@@ -24,6 +25,8 @@ pub(super) struct LocalChart {
     pub(super) values: Option<ValuesFile>,
     /// `None` if the templates of other charts can read the values, too.
     pub(super) templates: Option<Arc<ChartTemplates>>,
+    /// What its own templates say about the pods.
+    pub(super) pods: Arc<ChartPods>,
 }
 
 impl LocalChart {
@@ -36,19 +39,65 @@ impl LocalChart {
             || ["charts", "requirements.yaml"]
                 .iter()
                 .any(|name| directory.join(name).exists());
+        let texts = read_template_texts(&directory.join("templates"), bounds);
 
         Some(Self {
+            pods: Arc::new(texts.as_deref().map(ChartPods::read).unwrap_or_default()),
             values: match values {
                 Some(_) => Some(ValuesFile::read(&directory.join("values.yaml"), bounds).ok()?),
                 None => None,
             },
-            templates: if has_others {
-                None
-            } else {
-                read_templates(&directory.join("templates"), bounds).map(Arc::new)
-            },
+            templates: texts
+                .filter(|_| !has_others)
+                .map(|texts| Arc::new(read_templates(&texts))),
         })
     }
+
+    /// The chart in the directory of a file, if the file contains values with options of Flink.
+    pub(super) fn beside_values(text: &FileText<'_>, manifest: &Manifest) -> Option<Self> {
+        let directory = text.path.as_deref()?.parent()?;
+        let has_values = manifest.inner.iter().any(is_chart_value);
+        has_values.then(|| Self::read(directory, &text.file.bounds))?
+    }
+
+    /// Removes the options from values that the operator replaces with fields of the templates.
+    pub(super) fn remove_replaced_options(&self, manifest: &mut Manifest) {
+        let replaced = &self.pods.replaced_options;
+        let values = manifest
+            .inner
+            .iter_mut()
+            .filter(|inner| is_chart_value(inner));
+        for inner in values {
+            for config in std::iter::once(&mut inner.config).chain(&mut inner.newer_config) {
+                // An entry that was made of `resource.memory` in the values has no key of its own.
+                config.entries.retain(|entry| {
+                    !replaced.contains(&entry.key.as_str()) || entry.key_span == entry.value_span
+                });
+            }
+        }
+    }
+
+    /// Tells the configurations in values where the pods can have volumes.
+    pub(super) fn add_mount_paths(&self, manifest: &mut Manifest) {
+        // The values can be for a subchart, which has other pods.
+        if self.templates.is_none() {
+            return;
+        }
+        let values = manifest
+            .inner
+            .iter_mut()
+            .filter(|inner| is_chart_value(inner));
+        for inner in values {
+            inner
+                .started
+                .chart_mount_paths
+                .clone_from(&self.pods.mount_paths);
+        }
+    }
+}
+
+fn is_chart_value(inner: &EmbeddedConfig) -> bool {
+    inner.object.is_none() && inner.form != Form::Appended
 }
 
 fn has_dependencies(description: &str) -> bool {
@@ -59,13 +108,12 @@ fn has_dependencies(description: &str) -> bool {
     })
 }
 
-/// `None` if one of the templates cannot be read.
-fn read_templates(directory: &Path, bounds: &Bounds) -> Option<ChartTemplates> {
+fn read_templates(texts: &[String]) -> ChartTemplates {
     let mut templates = ChartTemplates::default();
-    for text in read_template_texts(directory, bounds)? {
-        templates.add(&text);
+    for text in texts {
+        templates.add(text);
     }
-    Some(templates)
+    templates
 }
 
 /// The texts of all files below a directory. `None` if one of them cannot be read.
@@ -175,7 +223,7 @@ fn find_chart(text: &FileText<'_>) -> Option<(PathBuf, String)> {
 }
 
 /// Notes which configurations in a file with values are read by no template of the chart beside it.
-pub(super) fn find_unread_values(text: &FileText<'_>, configs: &mut LoadedConfigs) {
+pub(super) fn find_unread_values(chart: &LocalChart, configs: &mut LoadedConfigs) {
     let is_value = |loaded: &LoadedConfig| {
         loaded.target.completeness == Completeness::Part && loaded.target.object.is_none()
     };
@@ -184,11 +232,9 @@ pub(super) fn find_unread_values(text: &FileText<'_>, configs: &mut LoadedConfig
         return;
     };
 
-    let directory = text.path.as_deref().and_then(Path::parent);
-    let chart = directory.and_then(|directory| LocalChart::read(directory, &text.file.bounds));
-    if let Some(templates) = chart.and_then(|chart| chart.templates) {
+    if let Some(templates) = &chart.templates {
         let whole_file = Span::new(0, source.text.len());
-        add_unread_values(&templates, &source, [whole_file], configs);
+        add_unread_values(templates, &source, [whole_file], configs);
     }
 }
 

@@ -7,7 +7,7 @@ use super::file_text::{FileText, LoadedConfigs};
 use super::{chart, compose_checks, files_around, kustomize, related_files};
 use crate::cli::shared::TargetArgs;
 use crate::config::decode::{self, Encoding};
-use crate::config::manifest::{self, EmbeddedConfig, Form, OperatorDefaults};
+use crate::config::manifest::{self, EmbeddedConfig, Form, Manifest, OperatorDefaults};
 use crate::config::{self, Config, Note, NoteKind, Reader, Source};
 use crate::error::Error;
 use crate::flink::Version;
@@ -56,25 +56,7 @@ pub(super) fn read(
         for inner in &mut manifest.inner {
             add_encoding_notes(inner, encoding);
         }
-        let operator_defaults = related_files::link(text, &mut manifest);
-        chart::add_chart_image(text, &mut manifest);
-        // Commands other than `validate` need a whole configuration.
-        if options.uses_readers
-            && manifest.has_unread_template()
-            && let Some(inner) = chart::known_template_options(text, &content)
-        {
-            manifest.add_known_options(inner);
-        }
-        let source = Source::new(text.name.as_str(), content);
-        let mut configs = embedded::assess(&source, manifest, text.file, args, options);
-        chart::find_unread_values(text, &mut configs);
-        if is_object && kustomize::is_patch(text) {
-            for loaded in configs.iter_mut().flatten() {
-                loaded.target.completeness = Completeness::Part;
-            }
-        }
-        describe_operator(text, operator_defaults, &mut configs);
-        return Ok(Some(configs));
+        return Ok(Some(load(text, content, manifest, args, options)));
     }
 
     let is_any_yaml = text.file.by_walk && file_name == FileName::Other;
@@ -86,6 +68,45 @@ pub(super) fn read(
         });
     }
     Ok(None)
+}
+
+/// Completes the configurations of a file with what the files around it say, and loads them.
+fn load(
+    text: &FileText<'_>,
+    content: String,
+    mut manifest: Manifest,
+    args: &TargetArgs,
+    options: LoadOptions,
+) -> LoadedConfigs {
+    let operator_defaults = related_files::link(text, &mut manifest);
+    chart::add_chart_image(text, &mut manifest);
+    // Commands other than `validate` need a whole configuration.
+    if options.uses_readers
+        && manifest.has_unread_template()
+        && let Some(inner) = chart::known_template_options(text, &content)
+    {
+        manifest.add_known_options(inner);
+    }
+
+    let chart = chart::LocalChart::beside_values(text, &manifest);
+    if let Some(chart) = &chart {
+        chart.remove_replaced_options(&mut manifest);
+        chart.add_mount_paths(&mut manifest);
+    }
+
+    let is_object = manifest::is_object(&content);
+    let source = Source::new(text.name.as_str(), content);
+    let mut configs = embedded::assess(&source, manifest, text.file, args, options);
+    if let Some(chart) = &chart {
+        chart::find_unread_values(chart, &mut configs);
+    }
+    if is_object && kustomize::is_patch(text) {
+        for loaded in configs.iter_mut().flatten() {
+            loaded.target.completeness = Completeness::Part;
+        }
+    }
+    describe_operator(text, operator_defaults, &mut configs);
+    configs
 }
 
 /// Adds what the files around say about the operator that reads the FlinkDeployments of a file.

@@ -59,6 +59,9 @@ impl ReleaseFiles<'_> {
         if manifest.inner.is_empty() {
             return Vec::new();
         }
+        if let Some(chart) = &self.chart {
+            chart.remove_replaced_options(&mut manifest);
+        }
         let mut configs = embedded::assess(&source, manifest, file, args, options);
 
         let report_files: Vec<_> = self

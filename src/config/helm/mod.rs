@@ -4,6 +4,7 @@
 //! Not here: how values are merged, which is in `config/yaml/merge.rs`.
 
 pub mod chart;
+pub mod chart_pods;
 pub mod helmfile;
 pub mod template_lines;
 pub mod template_outline;

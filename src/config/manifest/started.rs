@@ -49,6 +49,9 @@ pub struct StartedProcesses {
     pub has_checkpointing_job: bool,
     /// The limits of JobManager and TaskManager in the values of a chart.
     pub chart_limits: [Option<MemoryLimit>; 2],
+    /// For the values of a chart: each path at which its pods can have a volume. `None` if that is not
+    /// known.
+    pub chart_mount_paths: Option<Vec<String>>,
 }
 
 impl StartedProcesses {
