@@ -112,6 +112,7 @@ mod ky019_doubtful_flink_version;
 mod ky020_other_namespace;
 mod ky021_unread_archive;
 mod ky022_reporter_without_factory;
+mod ky023_missing_permission;
 mod less_costly;
 mod live;
 mod ma001_loopback_address;
@@ -351,6 +352,7 @@ pub static RULES: &[&Rule] = &[
     &ky020_other_namespace::RULE,
     &ky021_unread_archive::RULE,
     &ky022_reporter_without_factory::RULE,
+    &ky023_missing_permission::RULE,
     &ma001_loopback_address::RULE,
     &ma002_single_master::RULE,
     &ma003_malformed_masters::RULE,

@@ -51,6 +51,7 @@ mod mutations;
 mod operator_objects;
 mod paths;
 mod plain_files;
+mod pod_specs;
 mod readers;
 mod recovery;
 mod related_files;

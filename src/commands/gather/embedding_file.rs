@@ -4,7 +4,7 @@
 use super::assessed::LoadOptions;
 use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
-use super::{chart, compose_checks, files_around, kustomize, related_files};
+use super::{account_permissions, chart, compose_checks, files_around, kustomize, related_files};
 use crate::cli::shared::TargetArgs;
 use crate::config::decode::{self, Encoding};
 use crate::config::manifest::{self, EmbeddedConfig, Form, Manifest, OperatorDefaults};
@@ -106,6 +106,9 @@ fn load(
         }
     }
     describe_operator(text, operator_defaults, &mut configs);
+    if options.uses_readers {
+        account_permissions::add_permissions(text, &mut configs);
+    }
     configs
 }
 

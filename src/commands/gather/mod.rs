@@ -3,6 +3,7 @@
 //! Not here: what only one command reads.
 
 mod access;
+mod account_permissions;
 mod arguments;
 mod assessed;
 mod chart;

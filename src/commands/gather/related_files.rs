@@ -172,21 +172,21 @@ fn read_directory(real_directory: &Path) -> Vec<FileObjects> {
     files.collect()
 }
 
-fn is_yaml(path: &Path) -> bool {
+pub(super) fn is_yaml(path: &Path) -> bool {
     let extension = path.extension();
     extension.is_some_and(|extension| extension == "yaml" || extension == "yml")
 }
 
 /// Values that are made once for all threads.
-struct Cache<K, V>(Mutex<BTreeMap<K, Arc<OnceLock<Arc<V>>>>>);
+pub(super) struct Cache<K, V>(Mutex<BTreeMap<K, Arc<OnceLock<Arc<V>>>>>);
 
 impl<K: Ord, V> Cache<K, V> {
-    const fn new() -> Self {
+    pub(super) const fn new() -> Self {
         Self(Mutex::new(BTreeMap::new()))
     }
 
     /// Other threads that need the same value wait for it. Those that need another one do not.
-    fn get(&self, key: K, make: impl FnOnce() -> V) -> Arc<V> {
+    pub(super) fn get(&self, key: K, make: impl FnOnce() -> V) -> Arc<V> {
         let slot = {
             let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
             if known.len() >= MOST_KNOWN {

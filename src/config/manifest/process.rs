@@ -90,6 +90,8 @@ pub struct FlinkProcess {
     /// `JOB_MANAGER_RPC_ADDRESS`, which the start script writes into the image's own configuration.
     pub(super) called_address: Option<PlacedText>,
     pub probes: Vec<ContainerProbe>,
+    /// `serviceAccountName` of the pod.
+    pub service_account: Option<String>,
     /// The keys of the ConfigMap that the volume of the configuration lists.
     pub listed_keys: Vec<String>,
     /// The jars of plugins that the container has, and the word [`super::HADOOP_CLASSPATH`] if it has

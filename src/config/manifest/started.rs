@@ -4,6 +4,7 @@ use super::container_fault::ContainerFault;
 use super::image::ImageVersion;
 use super::memory_limit::MemoryLimit;
 use super::object::Object;
+use super::permissions::Permission;
 use super::process::FlinkProcess;
 use crate::config::source::Span;
 use std::sync::Arc;
@@ -47,6 +48,8 @@ pub struct StartedProcesses {
     /// True if the code of a job in the same repository turns checkpoints on. Only looked up for containers
     /// of a compose file that have a local directory for them.
     pub has_checkpointing_job: bool,
+    /// What the service account of the JobManager may do. `None` if the files do not show it.
+    pub permissions: Option<Vec<Permission>>,
     /// The limits of JobManager and TaskManager in the values of a chart.
     pub chart_limits: [Option<MemoryLimit>; 2],
     /// For the values of a chart: each path at which its pods can have a volume. `None` if that is not
@@ -71,6 +74,14 @@ impl StartedProcesses {
     pub fn known_job_manager(&self) -> Option<&FlinkProcess> {
         let process = self.main_process()?.as_ref();
         (process.is_job_manager() && process.shows_configuration()).then_some(process)
+    }
+
+    /// The service account of the JobManager. `object` is the one around the configuration.
+    pub fn service_account<'a>(&'a self, object: &'a Object) -> Option<&'a str> {
+        if object.is_deployment() {
+            return Some(&object.service_account.as_ref()?.text);
+        }
+        self.known_job_manager()?.service_account.as_deref()
     }
 
     /// True if a compose file starts other processes with the configuration, but not this one.

@@ -53,9 +53,11 @@ pub(super) fn read_object<'a>(kind: &str, object: Part<'a>) -> Vec<(&'a str, Fli
         })
         .collect();
 
+    let account = spec.get("serviceAccountName").and_then(Part::text);
     let is_only_process = processes.len() == 1;
     for (_, process) in &mut processes {
         process.replicas.clone_from(&replicas);
+        process.service_account = account.map(str::to_owned);
         process.uses_host_network = pod.uses_host_network;
         process.has_own_localhost = pod.has_one_container
             && !pod.uses_host_network
@@ -337,6 +339,7 @@ impl ContainerSetup<'_> {
                 .variable("JOB_MANAGER_RPC_ADDRESS")
                 .and_then(Variable::placed_value),
             probes: Vec::new(),
+            service_account: None,
             listed_keys: Vec::new(),
             plugins: None,
             container: None,

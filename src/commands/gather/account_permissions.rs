@@ -1,0 +1,132 @@
+//! Searches a project for the roles and bindings of the JobManager's service account.
+
+use super::file_text::{FileText, LoadedConfigs};
+use super::files_around::is_script;
+use super::related_files::{Cache, is_yaml};
+use crate::config::decode;
+use crate::config::manifest::AccessRules;
+use crate::flink::target::Completeness;
+use crate::io::{self, Bounds};
+use std::path::{Path, PathBuf};
+
+/// The chart of the Flink Kubernetes operator creates these accounts, with their roles.
+const OPERATOR_ACCOUNTS: [&str; 2] = ["flink", "flink-operator"];
+
+/// In a larger project, fctl does not look for bindings.
+const MOST_ENTRIES: usize = 20_000;
+const MOST_BYTES: u64 = 30_000_000;
+
+/// For a file that the user names, the search begins at most this many directories above its own.
+const MOST_LEVELS: usize = 2;
+
+/// Directories that contain no files of the project.
+const SKIPPED_DIRECTORIES: [&str; 4] = [".git", "node_modules", "target", ".venv"];
+
+/// Further kinds of files that can create a binding.
+const OTHER_EXTENSIONS: [&str; 11] = [
+    "tf", "json", "jsonnet", "tpl", "j2", "template", "py", "bash", "bat", "txt", "adoc",
+];
+
+/// Where the files of a project are.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Scope {
+    /// In this directory and below it.
+    Tree(PathBuf),
+    /// Only in this directory.
+    Directory(PathBuf),
+}
+
+/// Tells each configuration what the service account of its JobManager may do.
+pub(super) fn add_permissions(text: &FileText<'_>, configs: &mut LoadedConfigs) {
+    static KNOWN: Cache<Scope, Option<AccessRules>> = Cache::new();
+
+    for loaded in configs.iter_mut().flatten() {
+        let target = &mut loaded.target;
+        let Some(object) = target.object.as_deref() else {
+            continue;
+        };
+        let may_call_api = object.is_deployment() || loaded.settings.ha.mode.value.is_active();
+        let Some(account) = target.started.service_account(object) else {
+            continue;
+        };
+        let is_complete = target.completeness == Completeness::Complete;
+        if !may_call_api || !is_complete || OPERATOR_ACCOUNTS.contains(&account) {
+            continue;
+        }
+
+        let path = text.path.as_deref();
+        let Some(scope) = path.and_then(|path| scope_of(path, &text.file.bounds)) else {
+            return;
+        };
+        let rules = KNOWN.get(scope.clone(), || read_rules(&scope));
+        target.started.permissions =
+            Option::as_ref(&rules).and_then(|rules| rules.permissions_of(account));
+    }
+}
+
+fn scope_of(path: &Path, bounds: &Bounds) -> Option<Scope> {
+    let real_path = bounds.real_path(path)?;
+    let levels = real_path.ancestors().skip(1);
+    let levels: Vec<&Path> = levels
+        .take_while(|level| bounds.contain_real_path(level))
+        .collect();
+    let repository = levels.iter().position(|level| level.join(".git").exists());
+
+    let top = match repository {
+        Some(top) if bounds.is_search() => levels[top],
+        Some(top) => levels[top.min(MOST_LEVELS)],
+        None if bounds.is_search() => levels.last()?,
+        // The directories around it can belong to anything.
+        None => return Some(Scope::Directory(levels.first()?.to_path_buf())),
+    };
+    Some(Scope::Tree(top.to_owned()))
+}
+
+/// `None` if the project is too large, or if one of its files cannot be read.
+fn read_rules(scope: &Scope) -> Option<AccessRules> {
+    let (Scope::Tree(top) | Scope::Directory(top)) = scope;
+    let mut rules = AccessRules::default();
+    let mut directories = vec![top.clone()];
+    let (mut entry_count, mut total_bytes) = (0, 0_u64);
+
+    while let Some(directory) = directories.pop() {
+        for entry in std::fs::read_dir(directory).ok()? {
+            let entry = entry.ok()?;
+            // This follows no link, which could lead to a file that must not be read.
+            let (path, kind) = (entry.path(), entry.file_type().ok()?);
+            let is_read = kind.is_file() && (is_yaml(&path) || can_create_binding(&path));
+            entry_count += 1;
+            if is_read {
+                total_bytes = total_bytes.saturating_add(entry.metadata().ok()?.len());
+            }
+            if entry_count > MOST_ENTRIES || total_bytes > MOST_BYTES {
+                return None;
+            }
+
+            let is_skipped = SKIPPED_DIRECTORIES.iter().any(|name| path.ends_with(name));
+            if is_read {
+                add_file(&mut rules, &path)?;
+            } else if kind.is_dir() && !is_skipped && matches!(scope, Scope::Tree(_)) {
+                directories.push(path);
+            }
+        }
+    }
+    Some(rules)
+}
+
+fn can_create_binding(path: &Path) -> bool {
+    let extension = path.extension().unwrap_or_default();
+    is_script(path) || OTHER_EXTENSIONS.iter().any(|known| extension == *known)
+}
+
+/// `None` if the file cannot be read.
+fn add_file(rules: &mut AccessRules, path: &Path) -> Option<()> {
+    let bytes = io::read_file(path).ok()?;
+    let text = decode::decode_text(&bytes).text;
+    if is_yaml(path) {
+        rules.add_manifest(&text);
+    } else {
+        rules.add_other_file(&text);
+    }
+    Some(())
+}

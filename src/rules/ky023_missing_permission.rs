@@ -1,0 +1,125 @@
+//! KY023: the service account of the JobManager lacks a permission that Flink needs.
+
+use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::{FOR_HA, FOR_TASK_MANAGERS, Object, Permission};
+use crate::flink::ha::HaMode;
+use crate::report::Severity;
+
+pub(super) static RULE: Rule = Rule {
+    id: "KY023",
+    name: "missing-permission",
+    severity: Severity::Warning,
+    summary: "The service account of the JobManager may not start TaskManagers, or may not use the ConfigMaps for high availability",
+    explain: "\
+## What it checks
+The roles of `spec.serviceAccount` of a FlinkDeployment, and those of `serviceAccountName` of a JobManager's pod.
+
+In native mode, which is the default of a FlinkDeployment, the account needs `list`, `watch` and `create` for pods, and `get`
+for deployments. With Kubernetes high availability, it needs `get`, `watch`, `create` and `update` for ConfigMaps.
+
+The rule only reports an account that the project defines, together with each role that is bound to it. It is silent for the
+account `flink`, which the chart of the operator creates. It is also silent if a script, a page, a template or a patch mentions
+a binding. fctl looks at all files of a recursive search. For a file that you name, it begins two directories above the file's
+own; outside of a Git repository, it reads only the file's directory.
+
+## Why it matters
+The API server answers `Forbidden`. Without the permissions for pods and deployments, no TaskManager starts, and no job runs.
+Without those for ConfigMaps, no JobManager becomes a working leader.
+
+## Example
+```yaml
+kind: Role
+rules:
+  - apiGroups: [\"\"]
+    resources: [pods, configmaps]
+    verbs: [\"*\"]
+```
+
+## Fix
+Add the missing rule, and bind the role to the account:
+```yaml
+  - apiGroups: [apps]
+    resources: [deployments]
+    verbs: [get]
+```
+
+## Flink versions
+All. A warning, because an administrator can bind further roles in the cluster.",
+    check: Check::Config(check),
+};
+
+/// Options with which the JobManager has another account than that of the object.
+const OTHER_LOGINS: [&str; 2] = [
+    "kubernetes.jobmanager.service-account",
+    "kubernetes.config.file",
+];
+
+fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let started = &subject.target.started;
+    let (Some(object), Some(allowed)) = (subject.target.object.as_deref(), &started.permissions)
+    else {
+        return;
+    };
+    let has_other_login = OTHER_LOGINS
+        .iter()
+        .any(|key| subject.config.get(key).is_some());
+    let Some(account) = started.service_account(object).filter(|_| !has_other_login) else {
+        return;
+    };
+
+    let for_ha = FOR_HA.iter().filter(|_| has_kubernetes_ha(subject));
+    let for_pods = FOR_TASK_MANAGERS.iter().filter(|_| is_native(object));
+    let needed = for_ha.chain(for_pods).copied();
+    let missing: Vec<Permission> = needed.filter(|needed| !allowed.contains(needed)).collect();
+    let Some(first) = missing.first() else {
+        return;
+    };
+
+    let effect = if FOR_HA.contains(first) {
+        "high availability does not work, and no job runs"
+    } else {
+        "the JobManager cannot start TaskManagers"
+    };
+    let message = format!(
+        "no role lets the service account `{account}` {} {}: {effect}",
+        first.verb, first.resource
+    );
+    let finding = match (
+        &object.service_account,
+        subject.entry(subject.settings.ha.mode.entry()),
+    ) {
+        (Some(account), _) => findings.at(Severity::Warning, account.span, message),
+        (None, Some(mode)) => findings.value(Severity::Warning, mode, message),
+        (None, None) => return,
+    };
+    finding.help(format!(
+        "bind a role to the account that allows {}",
+        permissions_text(&missing)
+    ));
+}
+
+fn is_native(object: &Object) -> bool {
+    let mode = object.mode.as_ref();
+    object.is_deployment() && mode.is_none_or(|mode| mode.text == "native")
+}
+
+fn has_kubernetes_ha(subject: &Subject<'_>) -> bool {
+    let ha = &subject.settings.ha;
+    let names_factory = |text: &str| text.ends_with(".KubernetesHaServicesFactory");
+    ha.mode.value == HaMode::Kubernetes || ha.mode_text.as_deref().is_some_and(names_factory)
+}
+
+/// `list, watch for pods and get for deployments.apps`.
+fn permissions_text(permissions: &[Permission]) -> String {
+    let by_resource = permissions.chunk_by(|one, next| one.resource == next.resource);
+    let texts = by_resource.map(|same| {
+        let verbs: Vec<&str> = same.iter().map(|permission| permission.verb).collect();
+        let resource = format!("{}.{}", same[0].resource, same[0].group);
+        format!(
+            "{} for {}",
+            verbs.join(", "),
+            resource.trim_end_matches('.')
+        )
+    });
+    texts.collect::<Vec<_>>().join(" and ")
+}
