@@ -1,8 +1,8 @@
-//! KY009: a word in an object of the Flink Kubernetes operator that the API server refuses.
+//! KY009: a word in an object of Kubernetes that the API server refuses.
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::NoteKind;
-use crate::config::manifest::RefusedWord;
+use crate::config::manifest::{FaultKind, RefusedWord};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -17,6 +17,9 @@ FlinkSessionJob or FlinkBlueGreenDeployment. `spec.flinkConfiguration` must be a
 a whole number: `1536m`, not `1.5Gi`.
 
 A FlinkCluster (`flinkoperator.k8s.io`) can have only one JobManager, which Kubernetes restarts.
+
+In each object with a container of Flink, the name of a port has at most 15 characters: a-z, 0-9, and single hyphens between
+them. It needs a letter, and must be unique in the container.
 
 ## Why it matters
 The custom resource definition (CRD) of the operator allows only certain words. `kubectl apply` fails for any other, and
@@ -53,6 +56,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         report_word(&refused, findings);
     }
 
+    check_port_names(subject, findings);
+
     let notes = subject.config.notes.iter();
     for note in notes.filter(|note| note.kind == NoteKind::RefusedByOperator) {
         findings
@@ -62,6 +67,19 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 "`spec.flinkConfiguration` is one text: the API server or the operator refuses the object",
             )
             .help("delete the `|` or the quotes, so that each option is a key of a map");
+    }
+}
+
+fn check_port_names(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        let FaultKind::RefusedPortName { problem } = fault.kind else {
+            continue;
+        };
+        let message = format!("the name of this port {problem}: the API server refuses the pods");
+        findings
+            .at(Severity::Error, fault.place, message)
+            .also(fault.other_places.iter().copied(), "refused, too")
+            .help("choose a short name such as `rpc`, also where a Service or a probe uses it");
     }
 }
 

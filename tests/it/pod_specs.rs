@@ -102,3 +102,22 @@ fn only_a_job_manager_that_calls_the_api_server_needs_roles() {
         assert_eq!(found, expected, "{manifest}");
     }
 }
+
+#[test]
+fn the_api_server_refuses_some_names_of_ports() {
+    for (name, expected) in [
+        ("abcdefghijklmno", ""),
+        ("1a", ""),
+        ("'${PORT_NAME}'", ""),
+        ("abcdefghijklmnop", "error"),
+        ("blob_server", "error"),
+        ("'8081'", "error"),
+        ("a--b", "error"),
+        ("rpc", "error"),
+    ] {
+        let ports = format!("ports: [{{name: rpc}}, {{name: {name}}}]");
+        let manifest = pods("jobmanager", "rest.port: 8081", &ports);
+        let found = severities("KY009", &[("pods.yaml", &manifest)]);
+        assert_eq!(found.join(","), expected, "{name}");
+    }
+}

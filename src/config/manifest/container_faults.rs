@@ -108,6 +108,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     }
     faults.extend(address_faults(&all, &containers.host_names));
     faults.extend(unshared_directory(&all));
+    faults.extend(containers.port_faults.iter().cloned());
     faults.extend(containers.all.iter().filter_map(missing_context));
     faults.extend(no_task_manager(containers));
     faults.extend(containers.all.iter().filter_map(old_file_in_image));

@@ -5,6 +5,7 @@ use super::image::{ImageVersion, known_text};
 use super::memory_limit::MemoryLimit;
 use super::object::Object;
 use super::placed_text::PlacedText;
+use super::port_name::refused_port_name;
 use super::process::{FlinkProcess, ImageMaker};
 use super::workload::{covers_config, image_maker, list, pod_spec, words};
 use crate::config::source::Span;
@@ -182,6 +183,8 @@ pub(super) struct FlinkContainers {
     pub(super) operator_plugins: Vec<OperatorPlugins>,
     /// Why Docker Compose refuses the file.
     pub(super) refusal: Option<ContainerFault>,
+    /// The names of ports that Kubernetes refuses.
+    pub(super) port_faults: Vec<ContainerFault>,
     text_bytes: usize,
 }
 
@@ -283,6 +286,7 @@ impl FlinkContainers {
                 continue;
             };
 
+            self.port_faults.extend(refused_port_name(container));
             let volumes: Vec<MountedVolume> = list(container, "volumeMounts")
                 .filter_map(|mount| pod_volume(pod, mount))
                 .collect();
@@ -348,6 +352,7 @@ impl FlinkContainers {
                 if name != Some("flink-main-container") || !has_room {
                     continue;
                 }
+                self.port_faults.extend(refused_port_name(container));
                 self.add(FlinkContainer {
                     title: object.title(),
                     name: String::new(),

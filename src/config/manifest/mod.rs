@@ -45,6 +45,7 @@ mod permissions;
 mod place;
 mod placed_text;
 mod plugin_jar;
+mod port_name;
 mod probe;
 mod process;
 mod properties;
