@@ -121,3 +121,16 @@ fn the_api_server_refuses_some_names_of_ports() {
         assert_eq!(found.join(","), expected, "{name}");
     }
 }
+
+#[test]
+fn the_service_is_checked_although_the_role_stands_in_command() {
+    let service = "apiVersion: v1\nkind: Service\nmetadata: {name: pond}\n\
+        spec: {selector: {app: jobmanager}, ports: [{port: 8081}]}\n";
+    let [job_manager, task_manager] = ["jobmanager", "taskmanager"]
+        .map(|role| pods(role, "jobmanager.rpc.address: pond", "").replace("args:", "command:"));
+    let manifest = [service, &job_manager, &task_manager].join("---\n");
+
+    let files = [("pods.yaml", manifest.as_str())];
+    assert_eq!(severities("MA018", &files), ["error"]);
+    assert_eq!(severities("MA017", &files), ["error", "error"]);
+}

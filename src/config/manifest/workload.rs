@@ -130,6 +130,14 @@ impl<'a> Pod<'a> {
         let mut variables = read_variables(container.get("env"));
         let mut entrypoint = words(container.get("command"));
         let mut arguments = words(container.get("args"));
+        let image = container.get("image")?.text()?;
+        let is_role = entrypoint
+            .first()
+            .is_some_and(|word| role_of(&word.text).is_some());
+        if is_role && image_maker(image) == Some(ImageMaker::Flink) {
+            // MA017 reports `command: [jobmanager]`. The other rules check what was meant.
+            arguments = [std::mem::take(&mut entrypoint), arguments].concat();
+        }
         if matches!(mounted_source, Some(ConfigSource::ConfigMap(_))) {
             // The start script cannot add them to a mounted file, so their value does not count.
             variables.retain(|variable| variable.name != PROPERTIES || variable.value.is_some());
@@ -142,7 +150,7 @@ impl<'a> Pod<'a> {
         }
 
         let setup = ContainerSetup {
-            image: container.get("image")?.text()?,
+            image,
             entrypoint,
             arguments,
             variables,
