@@ -3,6 +3,7 @@
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::flink::options::CHECKPOINTS;
+use crate::flink::target::Completeness;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -109,5 +110,7 @@ fn autoscaler<'a>(subject: &'a Subject<'_>) -> Option<&'a Entry> {
         .is_some_and(|value| value.trim().eq_ignore_ascii_case("false"));
     let is_adaptive = value("jobmanager.scheduler")
         .is_some_and(|value| value.trim().eq_ignore_ascii_case("adaptive"));
-    (is_on && !only_observes && !is_adaptive).then_some(entry)
+    // Another file, or an unknown line of a template, can set these two options.
+    let is_complete = subject.target.completeness == Completeness::Complete;
+    (is_on && is_complete && !only_observes && !is_adaptive).then_some(entry)
 }

@@ -159,3 +159,18 @@ fn the_memory_of_a_template_replaces_the_option_in_the_values() {
     let without_size = template.replace("memory: {{ include \"memory\" . }}", "cpu: 1");
     assert_eq!(of_chart("KY004", values, &without_size), "error");
 }
+
+#[test]
+fn nothing_is_claimed_about_an_unknown_value() {
+    let values = format!("{VALUES}url: https://me:hush@example.org/\n");
+    let autoscaler = "    job.autoscaler.enabled: \"true\"\n    jobmanager.scheduler: {{ $scheduler }}\n  job:\n    parallelism: 1";
+    for (rule, more) in [
+        ("KY004", "    rest.port: |\n      a: {{ $port }}"),
+        ("KY006", "    s3.endpoint: {{ .Values.url }}"),
+        ("HA027", autoscaler),
+    ] {
+        let template = DEPLOYMENT.replace("MORE", more);
+        let found = of_chart(rule, &values, &template).replace("info", "");
+        assert_eq!(found, "", "{more}");
+    }
+}

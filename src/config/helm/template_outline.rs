@@ -37,7 +37,8 @@ impl OutlineLine<'_> {
         self.path.iter().any(|key| keys.contains(key))
     }
 
-    /// The value without quotes or a comment, for a value that is one word. `None` if it is unknown.
+    /// The value without quotes or a comment, for a value that is one word. `None` if it is
+    /// unknown.
     pub fn known_word(&self) -> Option<&str> {
         let has_no_action = self.insertion == Insertion::Nothing;
         let literal = Some(self.line.written).filter(|_| has_no_action);

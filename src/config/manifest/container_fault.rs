@@ -111,7 +111,8 @@ pub enum FaultKind {
     Service(ServiceFault),
     /// Kubernetes does not have this API version of the object any more.
     RemovedApi(&'static str),
-    /// The API server refuses the name of a port. `problem` is the end of a sentence about the name.
+    /// The API server refuses the name of a port. `problem` is the end of a sentence about the
+    /// name.
     RefusedPortName { problem: &'static str },
     /// The JobManager is a `Job` that ends after six restarts of its container.
     CountedRestarts {

@@ -131,8 +131,8 @@ impl AccessRules {
         Some(())
     }
 
-    /// What an account may do, of the permissions that Flink needs. `None` if the files do not define
-    /// the account and all of its roles.
+    /// What an account may do, of the permissions that Flink needs. `None` if the files do not
+    /// define the account and all of its roles.
     pub fn permissions_of(&self, account: &str) -> Option<Vec<Permission>> {
         if self.has_unread_grants
             || self.item_count > MOST_ITEMS
@@ -173,7 +173,8 @@ fn allowed_by(role: Part<'_>) -> Option<Vec<Permission>> {
     is_complete.then(|| needed().filter(is_allowed).collect())
 }
 
-/// The account that a subject of a binding means. Empty if it can be any account, and `None` for people.
+/// The account that a subject of a binding means. Empty if it can be any account, and `None` for
+/// people.
 fn account_of(subject: Part<'_>) -> Option<&str> {
     let text = |key: &str| subject.get(key).and_then(Part::text);
     let name = text("name").unwrap_or("");

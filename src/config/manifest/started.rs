@@ -52,8 +52,8 @@ pub struct StartedProcesses {
     pub permissions: Option<Vec<Permission>>,
     /// The limits of JobManager and TaskManager in the values of a chart.
     pub chart_limits: [Option<MemoryLimit>; 2],
-    /// For the values of a chart: each path at which its pods can have a volume. `None` if that is not
-    /// known.
+    /// For the values of a chart: each path at which its pods can have a volume. `None` if that is
+    /// not known.
     pub chart_mount_paths: Option<Vec<String>>,
 }
 

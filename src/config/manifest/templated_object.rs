@@ -1,12 +1,14 @@
 //! The objects in the template of a chart, as far as they are known without running Helm.
 
 use super::container_fault::{ContainerFault, FaultKind, removed_api};
-use super::embedded_config::{EmbeddedConfig, Manifest};
+use super::embedded_config::{EmbeddedConfig, Form, Manifest};
+use super::object::Object;
 use super::placed_text::UNKNOWN_TEXT;
 use super::search::find_in_values;
 use super::workload::{image_maker, starts_pods};
-use crate::config::entries::{Entry, NoteKind};
+use crate::config::entries::{Config, Entry, NoteKind};
 use crate::config::helm::template_outline::{Insertion, OutlineLine, outline, top_line};
+use crate::config::secrets;
 use crate::config::source::Span;
 use crate::config::yaml::document::{Document, Part, read_document};
 use std::collections::{HashMap, HashSet};
@@ -50,8 +52,8 @@ pub fn has_templated_object(text: &str) -> bool {
     text.contains("{{") && words.iter().any(|word| text.contains(word))
 }
 
-/// Adds the FlinkDeployments of a template that is not valid YAML as it stands, and the objects with a
-/// removed API version. `values_text` is the chart's `values.yaml`, and `values` its root.
+/// Adds the FlinkDeployments of a template that is not valid YAML as it stands, and the objects
+/// with a removed API version. `values_text` is the chart's `values.yaml`, and `values` its root.
 pub fn add_templated_objects(
     manifest: &mut Manifest,
     text: &str,
@@ -60,23 +62,15 @@ pub fn add_templated_objects(
 ) {
     let documents = outline(text, values).unwrap_or_default();
     let masked = mask_unknown_text(text, &documents);
+    let is_separator = |c: char| !c.is_alphanumeric() && !"._-".contains(c);
+    let words_of_values: HashSet<&str> = values_text.split(is_separator).collect();
     let mut removed_apis = Vec::new();
 
     for document in &documents {
         let kind = top_line(document, "kind").filter(|line| line.line.is_certain);
         match kind.and_then(OutlineLine::known_word) {
             Some("FlinkDeployment") if !has_deployment(manifest, span_of(document)) => {
-                let Some(mut found) = read_deployment(&masked, document) else {
-                    continue;
-                };
-                manifest.secrets.append(&mut found.secrets);
-                for mut inner in found.inner {
-                    manifest.secrets.extend(secrets_of(&inner));
-                    if inner.object.as_ref().is_some_and(|o| o.is_deployment()) {
-                        remove_unknown_parts(&mut inner, document, values_text);
-                        manifest.add_known_options(inner);
-                    }
-                }
+                add_deployment(manifest, &masked, document, &words_of_values);
             }
             Some(kind) if starts_pods(kind) && starts_flink(document) => {
                 removed_apis.extend(removed_api_fault(document));
@@ -86,6 +80,36 @@ pub fn add_templated_objects(
     }
 
     add_removed_apis(manifest, removed_apis);
+}
+
+/// Adds what is known about a FlinkDeployment.
+fn add_deployment(
+    manifest: &mut Manifest,
+    masked: &str,
+    lines: &[OutlineLine<'_>],
+    words_of_values: &HashSet<&str>,
+) {
+    let Some(mut found) = read_deployment(masked, lines) else {
+        return;
+    };
+    manifest.secrets.append(&mut found.secrets);
+
+    for mut inner in found.inner {
+        manifest.secrets.extend(secrets_of(&inner));
+        // Texts with options, such as `FLINK_PROPERTIES`, contain the masked values.
+        let is_own_map =
+            |object: &&mut Arc<Object>| object.is_deployment() && inner.form == Form::Map;
+        let Some(object) = inner.object.as_mut().filter(is_own_map) else {
+            continue;
+        };
+
+        if hides_pod_templates(lines) {
+            Arc::make_mut(object).forget_pod_templates();
+        }
+        remove_unknown_options(&mut inner.config, lines, words_of_values);
+        inner.exact = false;
+        manifest.add_known_options(inner);
+    }
 }
 
 fn span_of(document: &[OutlineLine<'_>]) -> Span {
@@ -179,48 +203,59 @@ fn inserted_value(outlined: &OutlineLine<'_>) -> Option<(usize, String)> {
     Some((outlined.line.start + start, text.to_owned()))
 }
 
-/// Removes the options and volumes that unknown lines can change.
-fn remove_unknown_parts(inner: &mut EmbeddedConfig, lines: &[OutlineLine<'_>], values_text: &str) {
-    let option_lines = || lines.iter().filter(|line| line.is_below_any(&[OPTIONS]));
-    let hidden_lines = || option_lines().filter(|line| hides_keys(line));
-    let hidden_keys: HashSet<&str> = hidden_lines().filter_map(|line| line.key).collect();
-    let takes_values = hidden_lines().any(|line| line.insertion == Insertion::Structure);
-    let inserted_keys: HashSet<&str> = option_lines()
-        .filter(|line| line.insertion != Insertion::Nothing)
-        .filter_map(|line| line.key)
-        .collect();
-
-    inner.config.entries.retain(|entry| {
-        let key = entry.key.as_str();
-        let is_replaced = hidden_keys.contains(key) || takes_values && values_text.contains(key);
-        // A secret from the values does not stand in this file.
-        let is_unknown =
-            entry.text() == UNKNOWN_TEXT || entry.secret && inserted_keys.contains(key);
-        !is_replaced && !is_unknown
-    });
-    // The field and the option that it replaces can have the same unknown value.
-    let notes = &mut inner.config.notes;
-    notes.retain(|note| !matches!(note.kind, NoteKind::ReplacedBySpec { .. }));
-    inner.exact = false;
-
-    let hides_volumes = lines.iter().any(|line| {
-        let is_unknown = line.line.rendered.is_none()
-            || line.key == Some(POD_TEMPLATE) && line.insertion != Insertion::Nothing;
-        is_unknown && line.is_below_any(&[POD_TEMPLATE]) && !line.is_below_any(&WITHOUT_VOLUMES)
-    });
-    let hides_images = lines
-        .iter()
-        .any(|line| hides_keys(line) && line.key == Some("image"));
-    if let Some(object) = inner
-        .object
-        .as_mut()
-        .filter(|_| hides_volumes || hides_images)
-    {
-        Arc::make_mut(object).forget_pod_templates();
+/// Removes the options that unknown lines can change. `words_of_values` has each word of
+/// `values.yaml`.
+fn remove_unknown_options(
+    config: &mut Config,
+    lines: &[OutlineLine<'_>],
+    words_of_values: &HashSet<&str>,
+) {
+    let mut hidden_keys: HashSet<&str> = HashSet::new();
+    let mut inserted_keys: HashSet<&str> = HashSet::new();
+    let mut takes_values = false;
+    for line in lines.iter().filter(|line| line.is_below_any(&[OPTIONS])) {
+        takes_values |= line.insertion == Insertion::Structure;
+        if hides_keys(line) {
+            hidden_keys.extend(&line.path);
+        } else if line.insertion != Insertion::Nothing {
+            inserted_keys.extend(line.key);
+            // The line can be a part of a longer text.
+            hidden_keys.extend(line.path.iter().filter(|key| Some(**key) != line.key));
+        }
     }
+
+    config.entries.retain(|entry| {
+        let (key, text) = (entry.key.as_str(), entry.text());
+        let is_replaced =
+            hidden_keys.contains(key) || takes_values && words_of_values.contains(key);
+        // A secret from the values does not stand in this file.
+        let is_secret = entry.secret || secrets::text(&text) != text;
+        !(is_replaced || text == UNKNOWN_TEXT || is_secret && inserted_keys.contains(key))
+    });
+    config.notes.retain(|note| match note.kind {
+        // The field and the option that it replaces can have the same unknown value.
+        NoteKind::ReplacedBySpec { .. } => false,
+        // An unknown value can have become blanks.
+        _ => !note.span.is_empty(),
+    });
 }
 
-/// True if a container has an image of Flink, or an unknown image and the name of one of its processes.
+/// True if unknown lines can change the volumes or the images in the pod templates.
+fn hides_pod_templates(lines: &[OutlineLine<'_>]) -> bool {
+    // A `hostPath` is shared if the pods are bound to one node.
+    let has_host_path = lines.iter().any(|line| line.key == Some("hostPath"));
+    let pod_lines = lines
+        .iter()
+        .filter(|line| line.is_below_any(&[POD_TEMPLATE]));
+    let mut unknown_lines = pod_lines.filter(|line| line.line.rendered.is_none());
+    unknown_lines.any(|line| {
+        let hides_image = hides_keys(line) && line.key == Some("image");
+        has_host_path || hides_image || !line.is_below_any(&WITHOUT_VOLUMES)
+    })
+}
+
+/// True if a container has an image of Flink, or an unknown image and the name of one of its
+/// processes.
 fn starts_flink(document: &[OutlineLine<'_>]) -> bool {
     let names_process = || {
         let mut names = document

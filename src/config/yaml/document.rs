@@ -75,8 +75,8 @@ impl Document {
         tree.root.map(|id| Part { tree, id })
     }
 
-    /// Gives scalars other texts, as if these stood there in quotes. `texts` has them by the starts of
-    /// the scalars.
+    /// Gives scalars other texts, as if these stood there in quotes. `texts` has them by the starts
+    /// of the scalars.
     pub fn replace_scalars(&mut self, texts: &HashMap<usize, String>) {
         for node in &mut self.tree.nodes {
             if let (Kind::Scalar(..), Some(text)) = (&node.kind, texts.get(&node.span.start)) {
