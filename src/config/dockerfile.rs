@@ -27,6 +27,19 @@ pub struct BuiltImage {
     pub distribution: Option<String>,
     /// The lines that are no copies. They can move or change a file.
     pub other_lines: Vec<String>,
+    /// What is copied from another image or stage.
+    pub stage_copies: Vec<GivenFile>,
+    /// The commands of `RUN`, one by one and with the values of variables. `ENV` is there as
+    /// `export`, and `WORKDIR` as `cd`. An empty text stands for commands that are not known.
+    pub steps: Vec<String>,
+    /// The text of the last `ENTRYPOINT`.
+    pub entrypoint: Option<String>,
+    /// The text of the last `CMD`.
+    pub command: Option<String>,
+    /// The last `USER`.
+    pub user: Option<String>,
+    /// The working directory.
+    pub directory: String,
 }
 
 impl BuiltImage {
@@ -45,6 +58,11 @@ impl BuiltImage {
         lines.clone().any(writes_file) && !lines.any(|line| line.contains("config.yaml"))
     }
 
+    /// False for more copies than people write. Such an image takes too much memory to keep.
+    pub fn has_usual_size(&self) -> bool {
+        self.copies.len() + self.stage_copies.len() <= 200
+    }
+
     /// True if it is based on an image of Stateful Functions that Apache or Ververica publishes.
     pub fn is_of_statefun(&self) -> bool {
         let name = self.base.split(':').next().unwrap_or("");
@@ -57,6 +75,9 @@ const MOST_LINES: usize = 5_000;
 
 /// The longest text after the variables were filled in. They could repeat each other for ever.
 const LONGEST_VALUE: usize = 4_096;
+
+/// At most this many bytes of commands are kept for one image.
+const MOST_STEP_BYTES: usize = 32 * 1024;
 
 /// Reads a Dockerfile. `target` is the stage that is built, the last one if there is none, and `args`
 /// replace the defaults of its `ARG` lines. `None` if there is no such stage.
@@ -82,8 +103,8 @@ struct Stage {
     /// Empty for a stage without `AS`.
     name: String,
     image: BuiltImage,
+    step_bytes: usize,
     variables: HashMap<String, String>,
-    directory: String,
 }
 
 #[derive(Default)]
@@ -149,13 +170,16 @@ impl Stage {
     fn based_on(base: String) -> Self {
         // Flink's images set this variable.
         let home = ("FLINK_HOME".to_owned(), "/opt/flink".to_owned());
+        let name = base.split(':').next().unwrap_or("");
+        let is_flink = ["flink", "apache/flink"].contains(&name.trim_start_matches("docker.io/"));
         Self {
             variables: HashMap::from([home]),
-            directory: "/".to_owned(),
             image: BuiltImage {
+                directory: if is_flink { "/opt/flink" } else { "/" }.to_owned(),
                 base,
                 ..BuiltImage::default()
             },
+            step_bytes: 0,
             name: String::new(),
         }
     }
@@ -173,24 +197,55 @@ impl Stage {
         }
         match instruction {
             "COPY" | "ADD" => self.read_copy(rest),
-            "WORKDIR" => self.directory = self.absolute(&filled_in(rest, &self.variables)),
+            "WORKDIR" => {
+                let directory = self.absolute(&filled_in(rest, &self.variables));
+                self.add_step(format!("cd {directory}"));
+                self.image.directory = directory;
+            }
             "ENV" => {
                 for (name, value) in assignments(rest) {
                     let value = filled_in(&value, &self.variables);
+                    self.add_step(format!("export {name}={value}"));
                     self.set_variable(name, value);
                 }
             }
-            _ => self.image.other_lines.push(rest.to_owned()),
+            _ => self.read_other_line(instruction, rest),
         }
+    }
+
+    fn add_step(&mut self, step: String) {
+        let had_room = self.step_bytes <= MOST_STEP_BYTES;
+        self.step_bytes = self.step_bytes.saturating_add(step.len() + 1);
+        if self.step_bytes <= MOST_STEP_BYTES {
+            self.image.steps.push(step);
+        } else if had_room {
+            self.image.steps.push(String::new());
+        }
+    }
+
+    fn read_other_line(&mut self, instruction: &str, rest: &str) {
+        match instruction {
+            "RUN" => {
+                let commands = rest.split(['&', ';', '|']).map(str::trim);
+                for command in commands.filter(|command| !command.is_empty()) {
+                    self.add_step(filled_in(command, &self.variables));
+                }
+            }
+            "ENTRYPOINT" => self.image.entrypoint = Some(rest.to_owned()),
+            "CMD" => self.image.command = Some(rest.to_owned()),
+            "USER" => self.image.user = Some(filled_in(rest, &self.variables)),
+            _ => {}
+        }
+        self.image.other_lines.push(rest.to_owned());
     }
 
     /// Reads `[--chown=X] SOURCE ... TARGET`, which can also be a list in brackets.
     fn read_copy(&mut self, rest: &str) {
         let rest = filled_in(rest, &self.variables);
         // These files come from another image, or from another stage.
-        if rest.contains("--from=") {
-            self.image.other_lines.push(rest);
-            return;
+        let is_from_stage = rest.contains("--from=");
+        if is_from_stage {
+            self.image.other_lines.push(rest.clone());
         }
         let is_separator = |c: char| c.is_whitespace() || "[],\"".contains(c);
         let words = rest.split(is_separator);
@@ -203,20 +258,23 @@ impl Stage {
         if paths.len() > 1 && !target.ends_with('/') {
             target.push('/');
         }
-        self.image
-            .copies
-            .extend(paths.iter().map(|source| GivenFile {
-                source: (*source).to_owned(),
-                target: target.clone(),
-                is_read_only: false,
-            }));
+        let copies = if is_from_stage {
+            &mut self.image.stage_copies
+        } else {
+            &mut self.image.copies
+        };
+        copies.extend(paths.iter().map(|source| GivenFile {
+            source: (*source).to_owned(),
+            target: target.clone(),
+            is_read_only: false,
+        }));
     }
 
     fn absolute(&self, path: &str) -> String {
         if path.starts_with('/') {
             return path.to_owned();
         }
-        let directory = self.directory.trim_end_matches('/');
+        let directory = self.image.directory.trim_end_matches('/');
         format!("{directory}/{}", path.trim_start_matches("./"))
     }
 }
@@ -366,7 +424,7 @@ EOF
             [
                 ("a.yaml", "/opt/flink/conf/"),
                 ("b.yaml", "/opt/flink/conf/"),
-                ("flink-conf.yaml", "/conf/")
+                ("flink-conf.yaml", "/opt/flink/conf/")
             ]
         );
 

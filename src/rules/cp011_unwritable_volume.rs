@@ -18,7 +18,10 @@ reports a directory
 - on a named volume, if the image has no directory at the place of the volume,
 - in a directory beside the compose file that does not exist.
 
-It is silent if another service mounts the same volume, or if a script, a Makefile or a Dockerfile changes an owner or
+An image that the compose file builds `FROM flink` counts, too, if it keeps the entry point. `USER root` and `user: root` do not
+help: the start script changes to the user `flink`.
+
+The rule is silent if another service mounts the same volume, or if a script, a Makefile or a Dockerfile changes an owner or
 permissions and names the directory.
 
 ## Why it matters

@@ -1,7 +1,7 @@
 //! KY019: the Flink version that a file names is not the one that runs, or one that fctl does not know.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{ImageVersion, Object, PlacedText};
+use crate::config::manifest::{FaultKind, ImageVersion, Object, PlacedText};
 use crate::config::{Entry, Span, value};
 use crate::flink::Version;
 use crate::flink::image_release::named_version;
@@ -96,8 +96,19 @@ pub(super) fn silence(subject: &Subject<'_>, diagnostics: &mut Vec<Diagnostic>) 
             finding.rule.starts_with("CF")
                 || RIGHT_FOR_ALL.contains(&finding.rule)
                 || is_about_typo(finding)
+                || finding.rule == "XF009" && has_unresolved_address(subject)
         });
     }
+}
+
+/// True if Docker cannot resolve the address of the JobManager, whatever the Flink version is.
+fn has_unresolved_address(subject: &Subject<'_>) -> bool {
+    subject.target.started.faults.iter().any(|fault| {
+        matches!(
+            fault.kind,
+            FaultKind::UnknownHost { .. } | FaultKind::SeparateNetworks { .. }
+        )
+    })
 }
 
 /// True for an unknown key that is nearly one of [`OLD_OPTIONS`]. Another unknown key can be an option that

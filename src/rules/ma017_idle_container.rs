@@ -18,6 +18,8 @@ The commands of containers with an image of the Flink project:
   the image, and there is no program `jobmanager`.
 - `jobmanager.sh start` and `start-cluster.sh`: they start a process in the background and end, and the container with
   them.
+- A directory beside a compose file that is mounted at `/opt/flink/lib`, and has jars, but none of Flink's own. The rule is
+  silent if `.gitignore` hides jars, or if a script can copy Flink's jars there.
 
 ## Why it matters
 The container exits at once, or is restarted again and again.
@@ -42,6 +44,15 @@ All.",
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
+        if let FaultKind::HiddenJars { directory } = &fault.kind {
+            let message = format!(
+                "{directory} hides the jars in /opt/flink/lib, and has no flink-dist: Flink does not start"
+            );
+            findings
+                .at(Severity::Error, fault.place, message)
+                .help("mount the directory below Flink's own, for example at /opt/flink/lib/extra")
+                .also(fault.other_places.iter().copied(), "the same volume");
+        }
         let FaultKind::NothingRuns { command, help } = &fault.kind else {
             continue;
         };

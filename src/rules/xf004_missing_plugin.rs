@@ -17,7 +17,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 The schemes of the directories for HA data, checkpoints and savepoints, compared with the jars below `plugins` and in
 `lib`, if the file is in a Flink home. For containers and FlinkDeployments with an image of the Flink project, the variable
-`ENABLE_BUILT_IN_PLUGINS` counts: these images enable no plugin for a file system by themselves.
+`ENABLE_BUILT_IN_PLUGINS` counts: these images enable no plugin for a file system by themselves. An image that a compose
+file builds `FROM flink` counts, too, if its Dockerfile keeps the entry point, runs no script, and adds no plugin and no unknown jar.
 
 HDFS needs Hadoop's jars. The images have none, so the variable `HADOOP_CLASSPATH` must name some. In a Flink home, the rule
 is silent about HDFS, because that variable can be set where the process is started.

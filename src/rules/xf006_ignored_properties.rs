@@ -17,6 +17,9 @@ pub(super) static RULE: Rule = Rule {
   configuration file that is mounted with `:ro`.
 - Containers of the Flink project's images that start `jobmanager.sh` or `taskmanager.sh` instead of the image's start
   script, which applies the variables.
+- Services of a compose file whose `entrypoint` is a program in Flink's `bin`, such as `sql-gateway.sh`. Also services whose
+  Dockerfile has an `ENTRYPOINT` that neither calls the start script nor reads `FLINK_PROPERTIES`, if fctl can read each script
+  that it names. Other findings about these options are at most infos.
 - Variables that should set an option, but that no script of these images reads: `FLINK_CONF_FILE`,
   `TASK_MANAGER_HEAP_SIZE`, or `taskmanager.numberOfTaskSlots` as a variable of its own.
 - `-Xmx` in `JAVA_OPTS`, which no script reads, or in `JVM_ARGS`, behind which the scripts add their own `-Xmx`.
@@ -109,12 +112,11 @@ fn variable_message(fault: &FaultKind) -> Option<VariableMessage> {
                 script.trim_end_matches(".sh")
             ),
         ),
-        FaultKind::ReplacedScript { program } => (
-            format!(
-                "FLINK_PROPERTIES has no effect: the Dockerfile starts {program} instead of the image's start script"
-            ),
-            "delete ENTRYPOINT from the Dockerfile, and write the role as the `command` of the service, for example jobmanager".to_owned(),
-        ),
+        FaultKind::ReplacedScript {
+            program,
+            is_in_dockerfile,
+            is_first: true,
+        } => return Some(script_message(program, *is_in_dockerfile)),
         FaultKind::UnreadVariable {
             variable,
             others,
@@ -152,6 +154,26 @@ fn variable_message(fault: &FaultKind) -> Option<VariableMessage> {
         _ => return None,
     };
     Some(VariableMessage { message, help })
+}
+
+fn script_message(program: &str, is_in_dockerfile: bool) -> VariableMessage {
+    let (starter, help) = if is_in_dockerfile {
+        (
+            "the Dockerfile",
+            "delete ENTRYPOINT from the Dockerfile, and write the role as the `command` of the service, for example jobmanager",
+        )
+    } else {
+        (
+            "`entrypoint`",
+            "delete `entrypoint`, and write its words at the beginning of `command`",
+        )
+    };
+    VariableMessage {
+        message: format!(
+            "FLINK_PROPERTIES has no effect: {starter} starts {program} instead of the image's start script"
+        ),
+        help: help.to_owned(),
+    }
 }
 
 fn heap_message(variable: &str) -> VariableMessage {

@@ -16,6 +16,13 @@ Each needs `jobmanager.rpc.address` in `FLINK_PROPERTIES`, or the variable `JOB_
 the address must not be nearly the name of the JobManager's service, and both processes must have the same one. Two
 different addresses are only a warning if the containers mount a configuration file or build their image.
 
+An image that the compose file builds `FROM flink` counts, too, if its Dockerfile changes neither the entry point nor the
+configuration, and runs no script.
+
+In a compose file with one JobManager, the address must be the name of a service, a container or an alias, and the TaskManagers
+must have a network in common with the JobManager. The rule is silent about both if a network is external, or if the file
+is merged with another one.
+
 `jobmanager start-foreground` is a wrong address, too: `jobmanager.sh` takes the second word for the name of the host.
 
 ## Why it matters
@@ -69,6 +76,14 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             FaultKind::UnknownService { name, meant } => (
                 format!("no service is called {name}: the TaskManager never registers"),
                 format!("write {meant}"),
+            ),
+            FaultKind::UnknownHost { name, service } => (
+                format!("no service is called {name}: the TaskManager never registers"),
+                format!("write {service}, for the JobManager and for the TaskManagers"),
+            ),
+            FaultKind::SeparateNetworks { service, network } => (
+                format!("this TaskManager has no network in common with the service {service}: it never registers"),
+                format!("add {network} to the `networks` of the TaskManager"),
             ),
             FaultKind::OtherAddress {
                 own,

@@ -13,6 +13,7 @@ mod circumstances;
 mod clean;
 mod cli;
 mod cluster;
+mod compose_services;
 mod diff;
 mod docs;
 mod editors;

@@ -3,11 +3,15 @@
 use super::containers::read_text;
 use super::file_text::FileText;
 use super::files_around::{any_file_around, is_created_by_docker, is_script};
-use super::readers::find_service;
-use crate::config::manifest::{ContainerFault, EmbeddedConfig, FaultKind, Form, Manifest, Refusal};
+use super::readers::{find_built_service, find_service};
+use super::replaced_script::{add_replaced_scripts, dockerfile_program};
+use crate::config::manifest::{
+    ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, Manifest, Refusal,
+};
 use crate::flink::Version;
 use crate::io::{Bounds, ConfigFile};
 use std::path::Path;
+use std::sync::Arc;
 
 /// Removes the faults of containers that the files around the manifest refute. Without a path, only the
 /// manifest itself is known, and uncertain faults are removed.
@@ -35,13 +39,19 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         FaultKind::NoTaskManager => path
             .as_deref()
             .is_some_and(|path| !may_get_task_manager(path, bounds)),
+        FaultKind::HiddenJars { directory } => path
+            .as_deref()
+            .is_some_and(|path| lacks_flink_jars(path, directory, bounds)),
+        FaultKind::UnknownHost { .. } | FaultKind::SeparateNetworks { .. } => path
+            .as_deref()
+            .is_some_and(|path| !may_be_merged(path, bounds)),
         _ => true,
     };
 
     for inner in &mut manifest.inner {
-        let fault = replaced_script(text.file, inner);
-        inner.started.faults.extend(fault);
+        add_built_plugins(text.file, inner);
     }
+    add_replaced_scripts(text.file, manifest);
     manifest.inner.retain_mut(|inner| {
         let had_faults = !inner.started.faults.is_empty();
         let faults = &mut inner.started.faults;
@@ -51,41 +61,83 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
     });
 }
 
-/// The fault of `FLINK_PROPERTIES`, if the Dockerfile of the service starts the client `flink` instead of the
-/// image's start script, which reads the variable. Other programs can call that script.
-fn replaced_script(file: &ConfigFile, inner: &EmbeddedConfig) -> Option<ContainerFault> {
-    if inner.form != Form::Appended {
-        return None;
+/// Gives the processes with a built image the plugins that are known from its Dockerfile.
+fn add_built_plugins(file: &ConfigFile, inner: &mut EmbeddedConfig) {
+    for process in &mut inner.started.processes {
+        let service = process.service.as_deref();
+        let container = service.and_then(|service| find_built_service(file, service));
+        if let Some(known) = container.and_then(|container| container.process.clone()) {
+            Arc::make_mut(process).plugins.clone_from(&known.plugins);
+        }
     }
-    let container = find_service(file, inner.service()?)?;
-    if container.variables.has_entrypoint {
-        return None;
+}
+
+/// True if Docker Compose may merge the file with another one, which can add names, networks and
+/// variables.
+fn may_be_merged(path: &Path, bounds: &Bounds) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let is_override = |other: &Path| {
+        let other_name = other.file_name().unwrap_or_default().to_string_lossy();
+        other.parent() == path.parent() && other_name.contains("compose.override")
+    };
+    let merges_it = |text: &str| {
+        let joined = text.replace("\\\n", " ");
+        let includes = text.contains("include:") || text.contains("extends:");
+        let mut lines = joined.lines().filter(|line| line.contains(&*name));
+        lines.any(|line| {
+            includes || line.matches(".yml").count() + line.matches(".yaml").count() > 1
+        })
+    };
+    let can_merge = |other: &Path| {
+        other != path && (is_yaml(other) || is_script(other) || other.ends_with(".env"))
+    };
+    name.contains("override")
+        || any_file_around(path, bounds, is_override, |_| true)
+        || any_file_around(path, bounds, can_merge, merges_it)
+}
+
+/// True if a directory beside a compose file has some jars, and nothing suggests that it gets
+/// Flink's own.
+fn lacks_flink_jars(path: &Path, directory: &str, bounds: &Bounds) -> bool {
+    /// Beginnings of the jars in the image's `lib`. With one of them, the directory is a copy of
+    /// `lib`, and `flink-dist` can be missing only because it is too large for the repository.
+    const OWN_JARS: [&str; 6] = [
+        "flink-dist",
+        "flink-cep",
+        "flink-csv",
+        "flink-scala",
+        "flink-table",
+        "log4j",
+    ];
+
+    let real_path = bounds.real_path(&path.with_file_name(directory));
+    let Some(entries) = real_path.and_then(|real_path| std::fs::read_dir(real_path).ok()) else {
+        return false;
+    };
+    let mut has_jar = false;
+    for entry in entries.flatten() {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let is_file = entry.file_type().is_ok_and(|kind| kind.is_file());
+        if !is_file || name == ".gitignore" || OWN_JARS.iter().any(|jar| name.starts_with(jar)) {
+            return false;
+        }
+        has_jar |= name.contains(".jar");
     }
 
-    let dockerfile = read_text(container.dockerfile.as_deref()?)?;
-    let last_stage = dockerfile.rsplit("\nFROM ").next()?;
-    let lines = last_stage.lines().map(str::trim);
-    let entrypoint = lines
-        .filter_map(|line| line.strip_prefix("ENTRYPOINT"))
-        .next_back()?;
-    let is_separator = |c: char| c.is_whitespace() || "[],\"".contains(c);
-    let mut words = entrypoint
-        .split(is_separator)
-        .filter(|word| !word.is_empty());
-    let program = words.next()?.rsplit('/').next()?;
-    if program != "flink" {
-        return None;
-    }
-
-    let first = inner.config.entries.first()?;
-    Some(ContainerFault {
-        kind: FaultKind::ReplacedScript {
-            program: program.to_owned(),
-        },
-        place: first.key_span,
-        other_places: Vec::new(),
-        built_service: None,
-    })
+    let directory_name = directory
+        .trim_end_matches('/')
+        .rsplit('/')
+        .next()
+        .unwrap_or("");
+    let is_ignore_file = |other: &Path| other.ends_with(".gitignore");
+    let ignores_jars = |text: &str| text.contains(".jar") || text.contains(directory_name);
+    let copies_jars = |text: &str| {
+        let words = ["flink-dist", "docker cp", "-bin-scala"];
+        words.iter().any(|word| text.contains(word))
+    };
+    has_jar
+        && !any_file_around(path, bounds, is_ignore_file, ignores_jars)
+        && !any_file_around(path, bounds, is_script, copies_jars)
 }
 
 fn is_empty(inner: &EmbeddedConfig) -> bool {
@@ -144,6 +196,24 @@ fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultKind) -> boo
     let Some(container) = find_service(file, service) else {
         return false;
     };
+    let derived = container.built_image.as_ref().and_then(DerivedImage::of);
+    match fault {
+        FaultKind::NoAddress { .. }
+        | FaultKind::NamelessJobManager { .. }
+        | FaultKind::UnknownService { .. }
+        | FaultKind::UnknownHost { .. } => {
+            return derived.is_some_and(DerivedImage::keeps_configuration);
+        }
+        FaultKind::HiddenJars { .. } => {
+            let copying_texts = ["flink-dist", "FLINK_LIB_DIR", "cp ", "ln ", "rsync"];
+            let mut steps = container.built_image.iter().flat_map(|image| &image.steps);
+            return !steps.any(|step| step.contains("FLINK_LIB_DIR"))
+                && (derived.is_some_and(DerivedImage::keeps_start_script)
+                    || dockerfile_program(file, &container, &copying_texts).is_some());
+        }
+        _ => {}
+    }
+
     let image = container.image.as_ref();
     let is_official = image.is_some_and(|image| image.is_official);
     let dockerfile = container.dockerfile.as_deref().and_then(read_text);

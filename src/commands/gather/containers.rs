@@ -1,6 +1,7 @@
 //! The containers that the compose files and Dockerfiles in a directory describe, and the
 //! configuration files that these containers get from the host.
 
+use super::built_service;
 use super::directory_names::{DirectoryNames, is_dockerfile_name, is_resource};
 use crate::config::decode;
 use crate::config::dockerfile::{self, BuiltImage, GivenFile};
@@ -56,6 +57,8 @@ pub(super) struct DescribedContainer {
     pub(super) service: String,
     /// The Dockerfile of its image.
     pub(super) dockerfile: Option<PathBuf>,
+    /// What the Dockerfile of a service says.
+    pub(super) built_image: Option<BuiltImage>,
     /// True if its image is built, also if fctl did not find the Dockerfile.
     pub(super) is_built: bool,
     /// True if its Dockerfile writes options into `flink-conf.yaml`, and not into `config.yaml`.
@@ -75,6 +78,8 @@ pub(super) struct DescribedContainer {
     pub(super) config_files: Vec<MountedFile>,
     /// Configuration files at other places, which nothing else mentions.
     pub(super) misplaced_files: Vec<MountedFile>,
+    /// What a service gets from the host, by a volume or in its image.
+    pub(super) files: Vec<MountedFile>,
     /// All files and directories of the host that it gets.
     pub(super) host_paths: Vec<PathBuf>,
     /// The names of configuration files in its command, its variables and its Dockerfile.
@@ -250,8 +255,10 @@ fn service_containers(directory: &Path, names: &DirectoryNames) -> Vec<Described
     let mut containers = Vec::new();
     for name in &names.compose_files {
         let path = directory.join(name);
-        // Stateful Functions need only the variable `ROLE`.
-        let may_start_flink = |text: &str| is_about_flink(text) || text.contains("ROLE");
+        // Stateful Functions need only the variable `ROLE`, and a built image only its command.
+        let may_start_flink = |text: &str| {
+            is_about_flink(text) || text.contains("ROLE") || text.contains("taskmanager")
+        };
         let text =
             read_text(&path).filter(|text| text.contains("services") && may_start_flink(text));
         let services = read_services(text.as_deref().unwrap_or("")).into_iter();
@@ -297,7 +304,7 @@ pub(super) fn read_text(path: &Path) -> Option<String> {
 }
 
 /// The container of a service, with the files that its Dockerfile copies.
-fn service_container(path: &Path, service: ComposeService) -> DescribedContainer {
+fn service_container(path: &Path, mut service: ComposeService) -> DescribedContainer {
     let directory = path.parent().unwrap_or(Path::new("/"));
     let built = service.build.as_ref().and_then(|build| {
         let (dockerfile, image) = read_build(directory, build)?;
@@ -308,7 +315,8 @@ fn service_container(path: &Path, service: ComposeService) -> DescribedContainer
     let built_image = built.as_ref().map(|(_, _, image)| image);
     let origin = ImageOrigin::of(&service, built_image);
     let writes_old_file = built_image.is_some_and(BuiltImage::writes_only_old_file);
-    let root_volumes = root_volumes(&service);
+    let root_volumes = built_service::root_volumes(&service, built_image);
+    built_service::complete_process(&mut service, built_image);
     let mut files = Vec::new();
     let mut words = service.words;
     let mut image = service.image.as_deref().and_then(ImageVersion::of);
@@ -329,53 +337,35 @@ fn service_container(path: &Path, service: ComposeService) -> DescribedContainer
     let volumes = service.files.iter();
     files.extend(volumes.map(|file| mounted_file(directory, file)));
 
-    let (config_files, misplaced_files) = sort_files(
-        &files,
-        service.variables.config_directory.as_deref(),
-        &words,
-    );
+    let config_directory = service.variables.config_directory.as_deref();
+    let (config_files, mut misplaced_files) = sort_files(&files, config_directory, &words);
     // Other images can have a script that uses the file.
     let is_official = image.as_ref().is_some_and(|image| image.is_official);
     let mut processes = service.process.iter();
-    let is_plain_flink =
-        processes.any(|process| is_official || process.image_maker == ImageMaker::Flink);
+    if !processes.any(|process| is_official || process.image_maker == ImageMaker::Flink) {
+        misplaced_files.clear();
+    }
 
     DescribedContainer {
         path: path.to_owned(),
         service: service.name,
+        built_image: built_image.filter(|image| image.has_usual_size()).cloned(),
         dockerfile: built.map(|(dockerfile, _, _)| dockerfile),
         is_built: service.is_built,
         writes_old_file,
         origin,
         image,
         image_file,
-        misplaced_files: if is_plain_flink {
-            misplaced_files
-        } else {
-            Vec::new()
-        },
+        misplaced_files,
         process: service.process.map(Arc::new),
         has_own_localhost: service.has_own_localhost,
         arguments: service.arguments,
         variables: service.variables,
         config_files,
         host_paths: host_paths(&files),
+        files,
         mentioned_names: mentioned_names(&words),
         root_volumes,
-    }
-}
-
-/// What a process gets that Docker creates for root, if it runs as the user of Flink's images.
-fn root_volumes(service: &ComposeService) -> Vec<GivenFile> {
-    let mut processes = service.process.iter();
-    let is_plain_flink = service.build.is_none()
-        && service.runs_as_flink
-        && processes
-            .any(|process| process.image_maker == ImageMaker::Flink && !process.is_prepared);
-    if is_plain_flink {
-        service.root_volumes.clone()
-    } else {
-        Vec::new()
     }
 }
 
@@ -398,6 +388,7 @@ fn image_container(path: &Path, image: &BuiltImage, contexts: &[&Path]) -> Descr
         path: path.to_owned(),
         service: String::new(),
         dockerfile: Some(path.to_owned()),
+        built_image: None,
         is_built: true,
         writes_old_file: image.writes_only_old_file(),
         origin: ImageOrigin::Other,
@@ -410,6 +401,7 @@ fn image_container(path: &Path, image: &BuiltImage, contexts: &[&Path]) -> Descr
         config_files,
         misplaced_files: Vec::new(),
         host_paths: host_paths(&files),
+        files: Vec::new(),
         mentioned_names: mentioned_names(&image.other_lines),
         root_volumes: Vec::new(),
     }
@@ -552,7 +544,7 @@ fn sort_files(
 
 /// The file of the host that a container has at a path. A volume hides a file of the image, and the
 /// deepest volume counts.
-fn file_at(files: &[MountedFile], path: &str) -> Option<MountedFile> {
+pub(super) fn file_at(files: &[MountedFile], path: &str) -> Option<MountedFile> {
     let rest_of = |file: &MountedFile| {
         let rest = path.strip_prefix(&file.path)?;
         (rest.is_empty() || rest.starts_with('/') && !file.is_mount).then_some(rest)

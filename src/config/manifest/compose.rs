@@ -1,6 +1,7 @@
 //! The services of a compose file: what they start, and which files they give to Flink.
 
-use super::flink_container::{FlinkContainers, runs_as_flink};
+use super::compose_file::{ComposeFile, image_key};
+use super::flink_container::{FlinkContainer, FlinkContainers, runs_as_flink};
 use super::image::with_default_values;
 use super::memory_limit::MemoryLimit;
 use super::names::PROPERTIES;
@@ -40,6 +41,8 @@ pub struct ComposeService {
     pub files: Vec<GivenFile>,
     /// The volumes and directories that Docker creates for root, unless they exist.
     pub root_volumes: Vec<GivenFile>,
+    /// The jars of plugins that it adds to its image. `None` if the file does not show it.
+    pub plugins: Option<Vec<String>>,
     /// Its command, and the values of its variables. They can name a file.
     pub words: Vec<String>,
 }
@@ -51,12 +54,16 @@ pub struct ComposeVariables {
     pub properties: Vec<(String, String)>,
     /// The same options, as the images from 1.19 on read them.
     pub newer_properties: Vec<(String, String)>,
+    /// True if the service sets `FLINK_PROPERTIES`.
+    pub has_properties: bool,
     /// `JOB_MANAGER_RPC_ADDRESS`
     pub job_manager_address: Option<String>,
     /// `FLINK_CONF_DIR`
     pub config_directory: Option<String>,
-    /// True if the service replaces the start script itself.
-    pub has_entrypoint: bool,
+    /// The program with which the service replaces the start script.
+    pub entrypoint: Option<String>,
+    /// The words of `entrypoint` and `command`.
+    pub command: Vec<String>,
     /// True if a variable for Java has `--add-opens`.
     pub opens_packages: bool,
 }
@@ -71,12 +78,15 @@ impl ComposeVariables {
     fn read(setup: &ContainerSetup<'_>) -> Self {
         let text = setup.value_of(PROPERTIES).unwrap_or("");
         let value_of = |name: &str| setup.value_of(name).map(with_default_values);
+        let command = setup.entrypoint.iter().chain(&setup.arguments);
         Self {
             properties: options(&legacy::read(text)),
             newer_properties: options(&properties::read(text)),
+            has_properties: !text.trim().is_empty(),
             job_manager_address: value_of("JOB_MANAGER_RPC_ADDRESS"),
             config_directory: value_of("FLINK_CONF_DIR"),
-            has_entrypoint: !setup.entrypoint.is_empty(),
+            entrypoint: setup.entrypoint.first().map(|word| word.text.clone()),
+            command: first_words(command.map(|word| word.text.as_str())),
             opens_packages: setup.opens_packages(),
         }
     }
@@ -119,7 +129,7 @@ pub fn read_services(text: &str) -> Vec<ComposeService> {
 
         let config_files = read_config_files(root);
         let mut containers = FlinkContainers::default();
-        containers.add_volumes(root);
+        containers.add_document(root);
         let first_new = services.len();
         let parts = root.get("services").into_iter().flat_map(Part::pairs);
         for (name, service) in parts.take(MOST_SERVICES) {
@@ -157,11 +167,19 @@ fn root_volumes(service: &str, containers: &FlinkContainers) -> Vec<GivenFile> {
 fn share_builds(services: &mut [ComposeService]) {
     let built = services.iter().filter(|service| service.is_built);
     let builds: HashMap<String, Option<ComposeBuild>> = built
-        .filter_map(|service| Some((service.image.clone()?, service.build.clone())))
+        .filter_map(|service| {
+            Some((
+                image_key(service.image.as_ref()?).to_owned(),
+                service.build.clone(),
+            ))
+        })
         .collect();
 
     for service in services.iter_mut().filter(|service| !service.is_built) {
-        let build = service.image.as_ref().and_then(|image| builds.get(image));
+        let build = service
+            .image
+            .as_ref()
+            .and_then(|image| builds.get(image_key(image)));
         if let Some(build) = build {
             service.is_built = true;
             service.build.clone_from(build);
@@ -202,8 +220,9 @@ impl ComposeService {
         containers: &mut FlinkContainers,
     ) -> Self {
         let setup = read_setup(service);
-        let mut process = read_service(name, service);
+        let mut process = read_service(name, service, &containers.compose_file);
         containers.add_service(name, service, &mut process);
+        let container = containers.all.last().filter(|last| last.name == name);
         let mut arguments = Vec::new();
         if let Some(process) = &mut process {
             let properties = std::mem::take(&mut process.properties).into_iter();
@@ -237,7 +256,8 @@ impl ComposeService {
             build: service.get("build").and_then(read_build),
             is_built: service.get("build").is_some(),
             process,
-            has_own_localhost: has_own_localhost(service),
+            has_own_localhost: containers.compose_file.has_own_localhost(name, service),
+            plugins: container.and_then(FlinkContainer::enabled_plugins),
             runs_as_flink: runs_as_flink(service),
             arguments,
             variables: ComposeVariables::read(&setup),
@@ -249,9 +269,13 @@ impl ComposeService {
 }
 
 /// The process of a service in a compose file.
-pub(super) fn read_service(name: &str, service: Part<'_>) -> Option<FlinkProcess> {
+pub(super) fn read_service(
+    name: &str,
+    service: Part<'_>,
+    file: &ComposeFile,
+) -> Option<FlinkProcess> {
     let mounts: Vec<ProcessMount> = list(service, "volumes").filter_map(compose_mount).collect();
-    let has_other_config = has_other_config(service, &mounts);
+    let has_other_config = file.is_built(service) || has_other_config(service, &mounts);
     let setup = read_setup(service);
 
     // An image with any name contains Flink if the service gives it a configuration of Flink.
@@ -270,17 +294,11 @@ pub(super) fn read_service(name: &str, service: Part<'_>) -> Option<FlinkProcess
         },
         service: Some(name.to_owned()),
         replicas: replicas.and_then(PlacedText::of),
-        has_own_network: service.get("network_mode").is_none(),
-        has_own_localhost: has_own_localhost(service),
+        has_own_network: file.has_own_network(name, service),
+        has_own_localhost: file.has_own_localhost(name, service),
         mounts,
         ..process
     })
-}
-
-/// False if `localhost` can lead to the host or to another container.
-fn has_own_localhost(service: Part<'_>) -> bool {
-    let keys = ["network_mode", "extra_hosts", "extends"];
-    keys.iter().all(|key| service.get(key).is_none())
 }
 
 fn read_setup(service: Part<'_>) -> ContainerSetup<'_> {
@@ -296,17 +314,15 @@ fn read_setup(service: Part<'_>) -> ContainerSetup<'_> {
     }
 }
 
-/// True if the service can have another configuration file than a published image: from a volume, from
-/// `configs`, or from the `Dockerfile` of its own image.
+/// True if the service can have another configuration file than its image, from a volume or from
+/// `configs`.
 fn has_other_config(service: Part<'_>, mounts: &[ProcessMount]) -> bool {
     let mut mount_paths = mounts.iter().map(|mount| mount.path.as_str());
     let mut config_paths = ["configs", "secrets"]
         .into_iter()
         .flat_map(|key| list(service, key))
         .filter_map(|config| config.get("target")?.text());
-    service.get("build").is_some()
-        || mount_paths.any(covers_config)
-        || config_paths.any(covers_config)
+    mount_paths.any(covers_config) || config_paths.any(covers_config)
 }
 
 /// Reads `SOURCE:PATH[:MODE]`, or a map with `type` and `target`.

@@ -42,6 +42,19 @@ impl ConfiguredContainer<'_> {
             && !has_unread_properties
     }
 
+    /// True if the file shows every option, provided that the image adds none to those of the Flink
+    /// project.
+    pub(super) fn shows_added_options(&self) -> bool {
+        let container = self.container;
+        container.process.as_ref().is_some_and(|process| {
+            let has_unread_properties = self.config.is_none() && process.properties_node.is_some();
+            process.shows_arguments
+                && container.variable("FLINK_CONF_DIR").is_none()
+                && !container.has_other_config
+                && !has_unread_properties
+        })
+    }
+
     pub(super) fn is_job_manager(&self) -> bool {
         let process = self.container.process.as_ref();
         process.is_some_and(FlinkProcess::is_job_manager)

@@ -32,9 +32,17 @@ pub enum FaultKind {
     UnquotedVariable,
     /// The container starts a script of Flink itself, so nothing applies this variable.
     SkippedVariable { variable: String, script: String },
-    /// The Dockerfile starts this program instead of the start script, which would read
+    /// The container starts this program instead of the start script, which would read
     /// `FLINK_PROPERTIES`.
-    ReplacedScript { program: String },
+    ReplacedScript {
+        program: String,
+        /// False if `entrypoint` of the service names the program.
+        is_in_dockerfile: bool,
+        /// False if the fault of an earlier service names this place, too.
+        is_first: bool,
+    },
+    /// This directory of the host is mounted over Flink's `lib`, and lacks `flink-dist`.
+    HiddenJars { directory: String },
     /// No script reads this variable, nor `others` of the same kind. `option` is the one that it should set.
     UnreadVariable {
         variable: String,
@@ -66,6 +74,12 @@ pub enum FaultKind {
     SharedAddress { name: String },
     /// No service has the name that the TaskManager calls. `meant` is similar.
     UnknownService { name: String, meant: String },
+    /// No container of a compose file has the name that the TaskManager calls. `service` is the
+    /// JobManager.
+    UnknownHost { name: String, service: String },
+    /// A TaskManager has no network in common with the JobManager in `service`, which is in
+    /// `network`.
+    SeparateNetworks { service: String, network: String },
     /// JobManager and TaskManager have different volumes, or none, at the directory of an option.
     UnsharedDirectory {
         option: String,

@@ -7,7 +7,7 @@ use super::config_map_file::turns_on_ha;
 use super::configured_container::ConfiguredContainer;
 use super::container_directories::unshared_directory;
 use super::container_fault::{ContainerFault, FaultKind, Refusal};
-use super::container_start::start_fault;
+use super::container_start::{hidden_jars, start_fault};
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
 use super::flink_container::{FlinkContainer, FlinkContainers};
 use super::job_manager_address::address_faults;
@@ -17,11 +17,12 @@ use super::plugin_jar::absent_plugins;
 use super::process::ConfigSource;
 use super::started::count_task_managers;
 use super::template::is_about_flink;
+use super::unreached_job_manager::unreached_job_manager;
 use super::unread_variables::{config_file_in_command, heap_in_variable, unread_variables};
 use super::unwritable_directory::unwritable_directory;
 use super::workload::is_sample_argument;
 use crate::config::entries::Reader;
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 /// Gives the faults of all containers to one configuration of the file. If there is none, they get an
@@ -104,14 +105,27 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
         faults.extend(closed_probes(*configured));
         faults.extend(counted_restarts(*configured));
         faults.extend(removed_api(container));
+        faults.extend(hidden_jars(container, &containers.other_volumes));
         faults.extend(unwritable_directory(*configured, &containers.other_volumes));
     }
-    faults.extend(address_faults(&all, &containers.host_names));
+    let mut of_addresses = address_faults(&all, &containers.host_names);
+    if of_addresses.is_empty() {
+        of_addresses = unreached_job_manager(&all, containers);
+    }
+    faults.extend(of_addresses);
     faults.extend(unshared_directory(&all));
     faults.extend(containers.port_faults.iter().cloned());
     faults.extend(containers.all.iter().filter_map(missing_context));
     faults.extend(no_task_manager(containers));
-    faults.extend(containers.all.iter().filter_map(old_file_in_image));
+    // Of the services with one image, the one that builds it has the fault.
+    let builders = containers
+        .all
+        .iter()
+        .filter(|c| c.build_context.is_some() && c.process.is_some());
+    let images: HashSet<&String> = builders.map(|c| &c.image.text).collect();
+    let others = containers.all.iter();
+    let checked = others.filter(|c| c.build_context.is_some() || !images.contains(&c.image.text));
+    faults.extend(checked.filter_map(old_file_in_image));
     faults
 }
 

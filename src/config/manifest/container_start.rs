@@ -5,6 +5,8 @@ use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::FlinkContainer;
 use super::placed_text::PlacedText;
 use super::process::ImageMaker;
+use super::unwritable_directory::is_host_directory;
+use std::collections::HashSet;
 
 /// Words that only the start script of the image understands.
 const ROLES: [&str; 3] = ["jobmanager", "standalone-job", "taskmanager"];
@@ -158,5 +160,29 @@ fn skipped_variable(container: &FlinkContainer) -> Option<FaultKind> {
     (SCRIPTS[..3].contains(&script) && is_needed).then(|| FaultKind::SkippedVariable {
         variable: variable.to_owned(),
         script: script.to_owned(),
+    })
+}
+
+/// A directory of the host that a service mounts over Flink's `lib`. The caller checks which jars
+/// it has. `other_volumes` are those that another program may fill.
+pub(super) fn hidden_jars(
+    container: &FlinkContainer,
+    other_volumes: &HashSet<String>,
+) -> Option<ContainerFault> {
+    let is_checked = container.is_service()
+        && container.may_be_official()
+        && !container.process.as_ref()?.is_prepared
+        && !container.has_unseen_variables
+        && container.variable("FLINK_LIB_DIR").is_none();
+    let volumes = container.volumes.iter();
+    let mut in_lib = volumes.filter(|volume| volume.path.starts_with("/opt/flink/lib"));
+    let (true, Some(volume), None) = (is_checked, in_lib.next(), in_lib.next()) else {
+        return None;
+    };
+
+    let directory = volume.source.clone()?;
+    let hides_all = volume.path.trim_end_matches('/') == "/opt/flink/lib";
+    (hides_all && is_host_directory(&directory) && !other_volumes.contains(&directory)).then(|| {
+        container.official_fault(FaultKind::HiddenJars { directory }, container.start_place())
     })
 }

@@ -59,7 +59,7 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
             ..PartContext::default()
         };
         let containers = &mut self.found.manifest().containers;
-        containers.add_volumes(root);
+        containers.add_document(root);
         // Docker Compose does not read a text inside of another file.
         if self.searches_texts && containers.refusal.is_none() {
             containers.refusal = find_refusal(root);
@@ -138,8 +138,9 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
         }
 
         if context.place == Place::ComposeService && self.found.has_room_for_processes() {
-            let mut process = compose::read_service(context.container, part);
             let containers = &mut self.found.manifest().containers;
+            let mut process =
+                compose::read_service(context.container, part, &containers.compose_file);
             containers.add_service(context.container, part, &mut process);
             if let Some(process) = process {
                 self.found.add_process(context.container(), process);

@@ -1,5 +1,6 @@
 //! What a container with an image of Flink says besides its configuration.
 
+use super::compose_file::{ComposeFile, ServiceNetworks};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::image::{ImageVersion, known_text};
 use super::memory_limit::MemoryLimit;
@@ -22,6 +23,9 @@ const MOST_TEXT: usize = 4 * 1024 * 1024;
 /// Names of the user as whom the images run Flink.
 const FLINK_USERS: [&str; 4] = ["flink", "flink:flink", "9999", "9999:9999"];
 
+/// Names of root. The start script changes from this user to `flink`.
+const ROOT_USERS: [&str; 4] = ["root", "root:root", "0", "0:0"];
+
 /// A container of a manifest or compose file that has an image of Flink.
 #[derive(Debug)]
 pub(super) struct FlinkContainer {
@@ -33,7 +37,7 @@ pub(super) struct FlinkContainer {
     pub(super) image: PlacedText,
     pub(super) image_version: Option<ImageVersion>,
     pub(super) image_maker: ImageMaker,
-    /// True for a service that builds its image.
+    /// True for a service whose image the compose file builds.
     pub(super) is_built: bool,
     /// The directory from which it does so, relative to the compose file.
     pub(super) build_context: Option<PlacedText>,
@@ -49,6 +53,7 @@ pub(super) struct FlinkContainer {
     pub(super) has_other_user: bool,
     /// `hostname` of a service.
     pub(super) host_name: Option<String>,
+    pub(super) networks: ServiceNetworks,
     pub(super) volumes: Vec<MountedVolume>,
     /// The process, if the image's start script starts one.
     pub(super) process: Option<FlinkProcess>,
@@ -109,15 +114,16 @@ impl FlinkContainer {
     /// Adds the process that the container starts. `index` is that of the container.
     fn set_process(&mut self, process: &mut FlinkProcess, index: usize) {
         process.container = Some(index);
-        process.plugins = self.enabled_plugins().filter(|_| !process.is_prepared);
+        let is_known = self.image_maker == ImageMaker::Flink && !process.is_prepared;
+        process.plugins = self.enabled_plugins().filter(|_| is_known);
         self.process = Some(process.clone());
     }
 
-    /// The jars of plugins that the container has. `None` if the file does not show it.
-    fn enabled_plugins(&self) -> Option<Vec<String>> {
+    /// The jars of plugins that the container adds to its image. `None` if the file does not show
+    /// it.
+    pub(super) fn enabled_plugins(&self) -> Option<Vec<String>> {
         let mut mount_paths = self.volumes.iter().map(|volume| volume.path.as_str());
-        let is_known = self.image_maker == ImageMaker::Flink
-            && !self.image.text.contains("hadoop")
+        let is_known = !self.image.text.contains("hadoop")
             && !self.has_unseen_variables
             && self.variable("FLINK_PLUGINS_DIR").is_none()
             && !mount_paths.any(may_have_jars);
@@ -172,6 +178,7 @@ fn may_have_jars(path: &str) -> bool {
 #[derive(Debug, Default)]
 pub(super) struct FlinkContainers {
     pub(super) all: Vec<FlinkContainer>,
+    pub(super) compose_file: ComposeFile,
     /// Each name by which a service of the compose file can be called.
     pub(super) host_names: HashSet<String>,
     /// True if a service inherits from another one, whose own description is then not complete.
@@ -217,12 +224,16 @@ impl FlinkContainers {
         has_command && !self.has_extended_service
     }
 
-    /// Reads `volumes` at the top of a compose file.
-    pub(super) fn add_volumes(&mut self, document: Part<'_>) {
+    /// Reads what a compose file says about all of its services.
+    pub(super) fn add_document(&mut self, document: Part<'_>) {
+        self.compose_file.add_document(document);
+
         let volumes = document.get("volumes").into_iter().flat_map(Part::pairs);
         let described = volumes.filter(|(_, volume)| {
             let mut keys = volume.pairs().filter_map(|(key, _)| key.text());
-            keys.any(|key| ["external", "driver", "driver_opts"].contains(&key))
+            let driver = volume.get("driver").and_then(Part::text);
+            driver.is_some_and(|driver| driver != "local")
+                || keys.any(|key| ["external", "driver_opts"].contains(&key))
         });
         let names = described.filter_map(|(name, _)| name.text());
         self.other_volumes
@@ -250,7 +261,8 @@ impl FlinkContainers {
             self.other_volumes.extend(sources);
         }
 
-        let Some(mut container) = service_container(name, service, volumes) else {
+        let Some(mut container) = service_container(name, service, volumes, &self.compose_file)
+        else {
             return;
         };
         if let Some(process) = process {
@@ -306,6 +318,7 @@ impl FlinkContainers {
                 has_other_config: volumes.iter().any(|volume| covers_config(&volume.path)),
                 has_other_user: container.get("securityContext").is_some(),
                 host_name: None,
+                networks: ServiceNetworks::default(),
                 volumes,
                 process: None,
             };
@@ -369,6 +382,7 @@ impl FlinkContainers {
                     has_other_config: true,
                     has_other_user: false,
                     host_name: None,
+                    networks: ServiceNetworks::default(),
                     volumes: Vec::new(),
                     process: None,
                 });
@@ -387,7 +401,12 @@ impl FlinkContainers {
 /// False if a service of a compose file sets another user than the images of Flink.
 pub(super) fn runs_as_flink(service: Part<'_>) -> bool {
     let user = service.get("user").map(|user| user.text().unwrap_or(""));
-    user.is_none_or(|user| FLINK_USERS.contains(&user))
+    user.is_none_or(is_run_as_flink)
+}
+
+/// True if Flink runs as the user `flink` in a container that starts with this user.
+pub(super) fn is_run_as_flink(user: &str) -> bool {
+    FLINK_USERS.contains(&user) || ROOT_USERS.contains(&user)
 }
 
 /// `None` for a service without an image of Flink.
@@ -395,12 +414,15 @@ fn service_container(
     name: &str,
     service: Part<'_>,
     volumes: Vec<MountedVolume>,
+    file: &ComposeFile,
 ) -> Option<FlinkContainer> {
     // With `build`, the image is one of the project, whatever its name is.
     let build = service.get("build");
-    let image_maker = match build {
-        Some(_) => ImageMaker::Other,
-        None => image_maker(service.get("image")?.text()?)?,
+    let is_built = file.is_built(service);
+    let image_maker = if is_built {
+        ImageMaker::Other
+    } else {
+        image_maker(service.get("image")?.text()?)?
     };
     let image = match service.get("image") {
         Some(image) => PlacedText::of(image)?,
@@ -425,7 +447,7 @@ fn service_container(
         image_version: ImageVersion::of(&image.text),
         image,
         image_maker,
-        is_built: build.is_some(),
+        is_built,
         build_context: build.and_then(|build| {
             let context = build.get("context").unwrap_or(build);
             PlacedText::of(context).filter(|context| is_directory(&context.text))
@@ -437,6 +459,7 @@ fn service_container(
         has_other_config,
         has_other_user: !runs_as_flink(service),
         host_name: host_name.map(str::to_owned),
+        networks: file.networks_of(service),
         volumes,
         process: None,
     })

@@ -11,7 +11,7 @@ use super::placed_text::PlacedText;
 use std::collections::{HashMap, HashSet};
 use strsim::osa_distance;
 
-const ADDRESS: &str = "jobmanager.rpc.address";
+pub(super) const ADDRESS: &str = "jobmanager.rpc.address";
 const VARIABLE: &str = "JOB_MANAGER_RPC_ADDRESS";
 
 /// JobManagers with different values of these options belong to different clusters.
@@ -58,7 +58,8 @@ pub(super) fn address_faults(
             Address::Missing => {
                 let service = services.first().map(|service| (*service).to_owned());
                 let place = task_manager.container.start_place();
-                faults.push(ContainerFault::new(FaultKind::NoAddress { service }, place));
+                let kind = FaultKind::NoAddress { service };
+                faults.push(task_manager.container.official_fault(kind, place));
             }
             Address::Variable(name) => {
                 faults.extend(unknown_service(
@@ -89,7 +90,7 @@ pub(super) fn address_faults(
 }
 
 /// The address of the JobManager that a service sets, and its place. `None` if it has a variable in it.
-fn written_address(configured: ConfiguredContainer<'_>) -> Option<PlacedText> {
+pub(super) fn written_address(configured: ConfiguredContainer<'_>) -> Option<PlacedText> {
     let container = configured.container;
     let process = container
         .process
@@ -183,7 +184,10 @@ fn address(configured: ConfiguredContainer<'_>) -> Address {
     let container = configured.container;
     let modes = ["high-availability", "high-availability.type"];
     let has_ha = modes.iter().any(|mode| configured.option(mode).is_some());
-    if has_ha || !configured.shows_options() {
+    // The caller checks the Dockerfile of an image that is built.
+    let is_shown =
+        configured.shows_options() || container.is_built && configured.shows_added_options();
+    if has_ha || !is_shown {
         return Address::Unknown;
     }
 
@@ -232,10 +236,7 @@ fn unknown_service(
         name: name.to_owned(),
         meant: (*meant).to_owned(),
     };
-    Some(ContainerFault::new(
-        kind,
-        container.variable(VARIABLE)?.place,
-    ))
+    Some(container.official_fault(kind, container.variable(VARIABLE)?.place))
 }
 
 /// Reports a JobManager without an address, if TaskManagers call it by the name of its service.
@@ -249,7 +250,7 @@ fn nameless_job_manager(
     let has_name = has_host || container.host_name.is_some();
     let is_nameless = matches!(address(job_manager), Address::Missing) && !has_name;
     (is_nameless && container.is_service() && container.name == name).then(|| {
-        ContainerFault::new(
+        container.official_fault(
             FaultKind::NamelessJobManager { name },
             container.start_place(),
         )

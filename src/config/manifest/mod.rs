@@ -12,6 +12,7 @@ mod chart_template;
 mod closed_port;
 mod collector;
 mod compose;
+mod compose_file;
 mod compose_refusal;
 mod config_map_file;
 mod configured_container;
@@ -21,6 +22,7 @@ mod container_faults;
 mod container_images;
 mod container_start;
 mod context;
+mod derived_image;
 mod document_search;
 mod embedded_config;
 mod entry_point_options;
@@ -59,6 +61,7 @@ mod spec_options;
 mod started;
 mod template;
 mod templated_object;
+mod unreached_job_manager;
 mod unread_variables;
 mod unwritable_directory;
 mod workload;
@@ -70,6 +73,7 @@ pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services}
 pub use container_fault::{
     ContainerFault, FaultKind, LostArgument, OptionPlace, PluginFault, Refusal, ServiceFault,
 };
+pub use derived_image::DerivedImage;
 pub use embedded_config::{EmbeddedConfig, EnvFile, Form, Manifest};
 pub use env_file::{EnvFileConfig, read_env_file};
 pub use fields::{Correction, UnknownField};

@@ -1,0 +1,48 @@
+//! What follows for a service of a compose file from the Dockerfile of its image.
+
+use crate::config::dockerfile::{BuiltImage, GivenFile};
+use crate::config::manifest::{ComposeService, DerivedImage, ImageMaker, is_host_directory};
+
+/// Makes the process one of Flink's own image, as far as the Dockerfile changes nothing about it.
+pub(super) fn complete_process(service: &mut ComposeService, image: Option<&BuiltImage>) {
+    let (Some(process), true) = (&mut service.process, service.is_built) else {
+        return;
+    };
+
+    let derived = image.and_then(DerivedImage::of);
+    process.image_maker = if derived.is_some_and(DerivedImage::edits_no_options) {
+        ImageMaker::Flink
+    } else {
+        ImageMaker::Other
+    };
+    if derived.is_some_and(DerivedImage::keeps_file_systems) && !process.is_prepared {
+        process.plugins = service.plugins.take();
+    }
+}
+
+/// What a process gets that Docker creates for root, if it runs as the user of Flink's images.
+pub(super) fn root_volumes(service: &ComposeService, image: Option<&BuiltImage>) -> Vec<GivenFile> {
+    let Some(process) = &service.process else {
+        return Vec::new();
+    };
+    let derived = image.and_then(DerivedImage::of);
+    let has_flink_user = if service.is_built {
+        derived.is_some_and(DerivedImage::runs_as_flink)
+    } else {
+        process.image_maker == ImageMaker::Flink
+    };
+    if !has_flink_user || !service.runs_as_flink || process.is_prepared {
+        return Vec::new();
+    }
+
+    let is_for_root = |volume: &&GivenFile| {
+        is_host_directory(&volume.source)
+            || derived.is_none_or(|image| !image.may_create(&volume.target))
+    };
+    service
+        .root_volumes
+        .iter()
+        .filter(is_for_root)
+        .cloned()
+        .collect()
+}

@@ -1,0 +1,284 @@
+//! Finds `FLINK_PROPERTIES` that nothing reads, because a service or its Dockerfile replaces the
+//! start script of the image.
+
+use super::containers::{DescribedContainer, file_at, read_text};
+use super::readers::{ServiceFile, find_service};
+use crate::config::manifest::{
+    ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, Manifest,
+};
+use crate::config::{Entry, NoteKind};
+use crate::io::ConfigFile;
+use std::collections::HashSet;
+use std::path::PathBuf;
+
+/// The programs in Flink's `bin` that people start. None of them reads `FLINK_PROPERTIES`.
+const FLINK_PROGRAMS: [&str; 9] = [
+    "flink",
+    "historyserver.sh",
+    "jobmanager.sh",
+    "sql-client.sh",
+    "sql-gateway.sh",
+    "standalone-job.sh",
+    "start-cluster.sh",
+    "stop-cluster.sh",
+    "taskmanager.sh",
+];
+
+/// Programs that do only what their arguments say.
+const PLAIN_PROGRAMS: [&str; 6] = ["bash", "python", "python3", "sh", "sleep", "tail"];
+
+/// Texts with which a script can read the variable.
+const READING_TEXTS: [&str; 4] = ["FLINK_PROPERTIES", "envsubst", "printenv", "${!"];
+
+/// At most this many scripts are read for one container.
+const MOST_SCRIPTS: usize = 10;
+
+/// Gives each `FLINK_PROPERTIES` that nothing reads its fault. `file` is the compose file.
+pub(super) fn add_replaced_scripts(file: &ConfigFile, manifest: &mut Manifest) {
+    let configs = manifest.inner.iter();
+    let faults: Vec<_> = configs.map(|inner| replaced_script(file, inner)).collect();
+    let all: Vec<ContainerFault> = faults.iter().flatten().cloned().collect();
+    if all.is_empty() {
+        return;
+    }
+
+    // Findings about an unread variable become infos. Those about other containers must not.
+    let mut pairs = manifest.inner.iter().zip(&faults);
+    let read_index =
+        pairs.position(|(inner, fault)| inner.form == Form::Appended && fault.is_none());
+    let mut moved_faults = Vec::new();
+
+    for (inner, fault) in manifest.inner.iter_mut().zip(faults) {
+        inner
+            .started
+            .faults
+            .retain(|other| !is_said_by(&all, other));
+        let Some(fault) = fault else { continue };
+        if read_index.is_some() {
+            moved_faults.append(&mut inner.started.faults);
+        }
+        inner.started.faults.push(merged(fault, &all));
+
+        // Flink never sees the lines that it could not read.
+        for config in std::iter::once(&mut inner.config).chain(&mut inner.newer_config) {
+            config
+                .notes
+                .retain(|note| note.kind == NoteKind::RefusedByCompose);
+        }
+    }
+
+    if let Some(inner) = read_index.and_then(|index| manifest.inner.get_mut(index)) {
+        inner.started.faults.append(&mut moved_faults);
+    }
+}
+
+/// True if one of the faults of variables says the same as this fault of a container.
+fn is_said_by(all: &[ContainerFault], fault: &ContainerFault) -> bool {
+    let FaultKind::SkippedVariable { variable, script } = &fault.kind else {
+        return false;
+    };
+    let names_script = |other: &ContainerFault| matches!(&other.kind, FaultKind::ReplacedScript { program, .. } if program == script);
+    variable == READING_TEXTS[0] && all.iter().any(names_script)
+}
+
+/// Makes one finding of the services that start the same program.
+fn merged(mut fault: ContainerFault, all: &[ContainerFault]) -> ContainerFault {
+    let same = all.iter().filter(|other| other.kind == fault.kind);
+    let mut places = same.map(|other| other.place);
+    let first_place = places.next();
+    fault.other_places = places.collect();
+    if let FaultKind::ReplacedScript { is_first, .. } = &mut fault.kind {
+        *is_first = first_place == Some(fault.place);
+    }
+    fault
+}
+
+fn replaced_script(file: &ConfigFile, inner: &EmbeddedConfig) -> Option<ContainerFault> {
+    if inner.form != Form::Appended {
+        return None;
+    }
+    let container = find_service(file, inner.service()?)?;
+    let variables = &container.variables;
+    let program = unreading_program(file, &container)?;
+
+    // Several services can have the text through an alias.
+    let processes = inner.started.processes.iter().skip(1);
+    let mut others = processes.map(|process| find_service(file, process.service.as_deref()?));
+    let is_unread =
+        others.all(|other| other.is_some_and(|c| unreading_program(file, &c).is_some()));
+    if !is_unread
+        || !variables.has_properties
+        || is_repeated(file, &container, &inner.config.entries)
+    {
+        return None;
+    }
+
+    let config = &inner.config;
+    let first_line = config.entries.first().map(|entry| entry.key_span);
+    Some(ContainerFault {
+        kind: FaultKind::ReplacedScript {
+            program,
+            is_in_dockerfile: variables.entrypoint.is_none(),
+            is_first: true,
+        },
+        place: first_line.or_else(|| Some(config.notes.first()?.span))?,
+        other_places: Vec::new(),
+        built_service: None,
+    })
+}
+
+/// True if the container gets each of the options from its command or from a mounted file, too.
+fn is_repeated(file: &ConfigFile, container: &DescribedContainer, entries: &[Entry]) -> bool {
+    let version = container.version();
+    let mounted =
+        version.and_then(|(version, _)| ServiceFile::of(file, &container.service, version));
+    let command = &container.variables.command;
+    let names_cluster = command
+        .iter()
+        .any(|word| word == "-m" || word == "--jobmanager");
+
+    let is_set = |entry: &Entry| {
+        let (key, value) = (entry.key.as_str(), entry.text());
+        let argument = format!("{key}={value}");
+        names_cluster && ["jobmanager.rpc.address", "rest.address", "rest.port"].contains(&key)
+            || command.iter().any(|word| word.ends_with(&argument))
+            || mounted.as_ref().is_some_and(|file| file.sets(key, &value))
+    };
+    !entries.is_empty() && entries.iter().all(is_set)
+}
+
+/// The name of the program that a container starts, if it does not read `FLINK_PROPERTIES`.
+fn unreading_program(file: &ConfigFile, container: &DescribedContainer) -> Option<String> {
+    let Some(program) = &container.variables.entrypoint else {
+        return dockerfile_program(file, container, &READING_TEXTS);
+    };
+
+    let is_official = if container.is_built {
+        container
+            .built_image
+            .as_ref()
+            .and_then(DerivedImage::of)
+            .is_some()
+    } else {
+        container
+            .image
+            .as_ref()
+            .is_some_and(|image| image.is_official)
+    };
+    let is_of_image = is_flink_program(program) && host_file(container, program).is_none();
+    (is_official && is_of_image).then(|| file_name(program).to_owned())
+}
+
+/// The name of the program in the Dockerfile's `ENTRYPOINT`. `None` if that command or a script
+/// that it names has one of `texts`, and if fctl cannot read such a script. The image's start
+/// script is one.
+pub(super) fn dockerfile_program(
+    file: &ConfigFile,
+    container: &DescribedContainer,
+    texts: &[&str],
+) -> Option<String> {
+    let image = container.built_image.as_ref()?;
+    DerivedImage::of(image)?;
+    let entrypoint = image.entrypoint.as_deref()?;
+    let program = words(entrypoint).next()?;
+    let is_known = PLAIN_PROGRAMS.contains(&file_name(program))
+        || is_flink_program(program)
+        || host_file(container, program).is_some();
+    // A command of the Dockerfile can write the variable into a script.
+    if !is_known || image.steps.iter().any(|step| step.contains(texts[0])) {
+        return None;
+    }
+
+    let default_command = image.command.as_deref().unwrap_or("");
+    let command = container.variables.command.join(" ");
+    let mut unread = vec![format!("{entrypoint} {default_command} {command}")];
+    let mut scripts = HashSet::new();
+    while let Some(text) = unread.pop() {
+        if texts.iter().any(|wanted| text.contains(wanted)) {
+            return None;
+        }
+        for path in called_scripts(container, &text)? {
+            if scripts.len() > MOST_SCRIPTS || !file.bounds.contain(&path) {
+                return None;
+            }
+            if scripts.insert(path.clone()) {
+                unread.push(read_text(&path)?);
+            }
+        }
+    }
+    Some(file_name(program).to_owned())
+}
+
+/// The files of the host for the scripts that a text names. `None` if one of them is not from the
+/// host.
+fn called_scripts(container: &DescribedContainer, text: &str) -> Option<Vec<PathBuf>> {
+    let lines = text
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'));
+    let names: HashSet<&str> = lines.flat_map(words).collect();
+    if names.len() > 2_000 {
+        return None;
+    }
+
+    let mut paths = Vec::new();
+    for name in names {
+        let ending = file_name(name).rsplit_once('.').map(|(_, ending)| ending);
+        let is_script = ending.is_some_and(|ending| ["bash", "py", "sh"].contains(&ending));
+        if !is_script && ending.is_some() {
+            continue;
+        }
+        match host_file(container, name) {
+            Some(path) => paths.push(path),
+            None if is_script && !is_flink_program(name) => return None,
+            None => {}
+        }
+    }
+    Some(paths)
+}
+
+/// The file of the host that a container runs for this word of a command.
+fn host_file(container: &DescribedContainer, word: &str) -> Option<PathBuf> {
+    let image = container.built_image.as_ref();
+    let working_directory =
+        image.map_or("/opt/flink", |image| image.directory.trim_end_matches('/'));
+    let directories: &[&str] = if word.starts_with('/') {
+        &[""]
+    } else {
+        &[
+            working_directory,
+            "/opt/flink/bin",
+            "/usr/local/bin",
+            "/usr/bin",
+        ]
+    };
+
+    let relative = word.trim_start_matches("./").trim_start_matches('/');
+    directories.iter().find_map(|directory| {
+        let file = file_at(&container.files, &format!("{directory}/{relative}"))?;
+        Some(file.host_path).filter(|path| !relative.contains("..") && path.is_file())
+    })
+}
+
+/// True for `flink`, `bin/sql-client.sh` and `$FLINK_HOME/bin/jobmanager.sh`.
+fn is_flink_program(path: &str) -> bool {
+    let (directory, name) = path.rsplit_once('/').unwrap_or(("bin", path));
+    let home = directory.strip_suffix("bin");
+    let homes = [
+        "",
+        "./",
+        "/",
+        "/opt/flink/",
+        "$FLINK_HOME/",
+        "${FLINK_HOME}/",
+    ];
+    FLINK_PROGRAMS.contains(&name) && home.is_some_and(|home| homes.contains(&home))
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    let is_separator = |c: char| c.is_whitespace() || "[](),\"'`;&|=\\".contains(c);
+    text.split(is_separator).filter(|word| !word.is_empty())
+}
+
+fn file_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path)
+}

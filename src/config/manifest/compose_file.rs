@@ -1,0 +1,114 @@
+//! What a compose file says about several of its services: who builds an image, and who can reach
+//! whom.
+
+use super::image::known_text;
+use super::workload::list;
+use crate::config::yaml::document::Part;
+use std::collections::{HashMap, HashSet};
+
+/// At most this many services and networks are read.
+const MOST_ITEMS: usize = 200;
+
+#[derive(Debug, Default)]
+pub(super) struct ComposeFile {
+    /// The images that a service builds.
+    built_images: HashSet<String>,
+    /// The services and containers whose network another service joins with `network_mode`.
+    joined: HashSet<String>,
+    /// The name that Docker gives to each network of the file. `None` for an external one.
+    networks: HashMap<String, Option<String>>,
+    /// True if a container can have a name that the file does not show.
+    pub(super) hides_names: bool,
+}
+
+/// How a service is connected to the others.
+#[derive(Debug, Default)]
+pub(super) struct ServiceNetworks {
+    /// `None` if the service can reach containers that the file does not show.
+    pub(super) names: Option<Vec<String>>,
+    /// True if other hosts can call a JobManager in this service.
+    pub(super) publishes_rpc_port: bool,
+}
+
+/// `orders` for `orders:latest`. Both are one image.
+pub(super) fn image_key(image: &str) -> &str {
+    image.strip_suffix(":latest").unwrap_or(image)
+}
+
+impl ComposeFile {
+    pub(super) fn add_document(&mut self, root: Part<'_>) {
+        self.hides_names |= root.get("include").is_some();
+        for (_, service) in pairs(root, "services") {
+            let text = |key: &str| service.get(key).and_then(Part::text);
+            if let (Some(image), Some(_)) = (text("image"), service.get("build")) {
+                self.built_images.insert(image_key(image).to_owned());
+            }
+            let mode = text("network_mode").and_then(known_text);
+            if let Some((_, name)) = mode.as_deref().and_then(|mode| mode.split_once(':')) {
+                self.joined.insert(name.to_owned());
+            }
+        }
+
+        for (key, network) in pairs(root, "networks") {
+            let name = network.get("name").and_then(Part::text).unwrap_or(key);
+            let name = known_text(name).filter(|_| network.get("external").is_none());
+            self.networks.insert(key.to_owned(), name);
+        }
+    }
+
+    /// True if the service builds its image, or another service does.
+    pub(super) fn is_built(&self, service: Part<'_>) -> bool {
+        let image = service.get("image").and_then(Part::text);
+        service.get("build").is_some()
+            || image.is_some_and(|image| self.built_images.contains(image_key(image)))
+    }
+
+    /// False if the service has the network of the host, or shares one with another container.
+    pub(super) fn has_own_network(&self, name: &str, service: Part<'_>) -> bool {
+        let container_name = service.get("container_name").and_then(Part::text);
+        let mut names = std::iter::once(name).chain(container_name);
+        service.get("network_mode").is_none() && !names.any(|name| self.joined.contains(name))
+    }
+
+    /// False if `localhost` can lead to the host or to another container.
+    pub(super) fn has_own_localhost(&self, name: &str, service: Part<'_>) -> bool {
+        let keys = ["extra_hosts", "extends"];
+        self.has_own_network(name, service) && keys.iter().all(|key| service.get(key).is_none())
+    }
+
+    pub(super) fn networks_of(&self, service: Part<'_>) -> ServiceNetworks {
+        let listed = list(service, "networks").filter_map(Part::text);
+        let described = pairs(service, "networks").map(|(key, _)| key);
+        let mut keys: Vec<&str> = listed.chain(described).collect();
+        if keys.is_empty() {
+            keys.push("default");
+        }
+        let name_of = |key: &str| match self.networks.get(key) {
+            Some(name) => name.clone(),
+            None => (key == "default").then(|| key.to_owned()),
+        };
+        let names: Option<Vec<String>> = keys.into_iter().map(name_of).collect();
+
+        let other_ways = [
+            "network_mode",
+            "extra_hosts",
+            "extends",
+            "dns",
+            "dns_search",
+        ];
+        let is_closed = other_ways.iter().all(|key| service.get(key).is_none());
+        let mut ports =
+            list(service, "ports").filter_map(|port| port.get("target").unwrap_or(port).text());
+        ServiceNetworks {
+            names: names.filter(|_| is_closed),
+            publishes_rpc_port: ports.any(|port| port.contains("6123")),
+        }
+    }
+}
+
+/// The entries of the map that a key has.
+fn pairs<'a>(part: Part<'a>, key: &str) -> impl Iterator<Item = (&'a str, Part<'a>)> + use<'a> {
+    let pairs = part.get(key).into_iter().flat_map(Part::pairs);
+    let named = pairs.filter_map(|(name, value)| Some((name.text()?, value)));
+    named.take(MOST_ITEMS)
+}

@@ -1,0 +1,183 @@
+//! What an image keeps of the image of the Flink project on which its Dockerfile bases it.
+
+use super::called_script::file_name;
+use super::flink_container::is_run_as_flink;
+use super::process::ImageMaker;
+use super::workload::image_maker;
+use crate::config::dockerfile::{BuiltImage, GivenFile};
+
+/// Parts of commands and paths that can change the options of a process.
+const CONFIG_WORDS: [&str; 8] = [
+    "flink/conf",
+    " conf",
+    "./conf/",
+    "flink-conf",
+    "config.yaml",
+    "flink_conf",
+    "flink_properties",
+    "job_manager",
+];
+
+/// Parts of commands and paths that can add a file system.
+const FILE_SYSTEM_WORDS: [&str; 7] = [
+    "plugins",
+    "s3",
+    "hadoop",
+    "-fs-",
+    "flink/opt",
+    " opt/",
+    "flink_lib",
+];
+
+/// Parts of the names of jars that contain no file system. Any other jar can bundle one.
+const PLAIN_JARS: [&str; 10] = [
+    "avro",
+    "connector",
+    "jackson",
+    "jdbc",
+    "json",
+    "kafka-clients",
+    "metrics",
+    "mysql",
+    "parquet",
+    "postgresql",
+];
+
+/// Endings of single files. A copy of anything else can bring whole directories.
+const FILE_ENDINGS: [&str; 9] = [
+    "csv",
+    "jar",
+    "json",
+    "properties",
+    "py",
+    "sh",
+    "sql",
+    "txt",
+    "whl",
+];
+
+/// An image that is built from one of the Flink project.
+#[derive(Debug, Clone, Copy)]
+pub struct DerivedImage<'a> {
+    image: &'a BuiltImage,
+}
+
+impl<'a> DerivedImage<'a> {
+    /// `None` for an image with another base, and for one that changes the scripts in Flink's
+    /// `bin`.
+    pub fn of(image: &'a BuiltImage) -> Option<Self> {
+        let derived = Self { image };
+        let is_official = image_maker(&image.base) == Some(ImageMaker::Flink);
+        let mut changes = derived.texts().filter(|text| !text.starts_with("export "));
+        (is_official && !changes.any(|text| text.contains("flink/bin"))).then_some(derived)
+    }
+
+    /// True if its containers run the start script of the Flink project.
+    pub fn keeps_start_script(self) -> bool {
+        let entrypoint = self.image.entrypoint.as_deref();
+        entrypoint.is_none_or(|text| text == "[\"/docker-entrypoint.sh\"]")
+            && !self.mentions(&["docker-entrypoint"])
+    }
+
+    /// True if Flink runs as the user `flink`.
+    pub fn runs_as_flink(self) -> bool {
+        let user = self.image.user.as_deref();
+        self.keeps_start_script()
+            && user.is_none_or(is_run_as_flink)
+            && !self.mentions(&["usermod"])
+    }
+
+    /// True if a process has the options that it would have with the base.
+    pub fn keeps_configuration(self) -> bool {
+        self.shows_changes() && !self.mentions(&CONFIG_WORDS)
+    }
+
+    /// True if no command and no variable changes options. A copied file can do that.
+    pub fn edits_no_options(self) -> bool {
+        let mut steps = self.image.steps.iter().map(|step| step.to_lowercase());
+        self.shows_changes() && !steps.any(|step| contains_any(&step, &CONFIG_WORDS))
+    }
+
+    /// True if the image has no further file system, in `plugins` or in `lib`.
+    pub fn keeps_file_systems(self) -> bool {
+        let mut for_lib = self
+            .texts()
+            .filter(|text| contains_any(text, &["flink/lib", " lib", "./lib"]));
+        self.shows_changes()
+            && !self.image.base.contains("hadoop")
+            && !self.mentions(&FILE_SYSTEM_WORDS)
+            && for_lib.all(|text| adds_no_file_system(&text))
+    }
+
+    /// True if the image can have a directory at this path. A new volume there gets its owner.
+    pub fn may_create(self, path: &str) -> bool {
+        !self.shows_changes() || self.mentions(&[&file_name(path).to_lowercase()])
+    }
+
+    /// False if a script, an archive or a copied directory can change Flink's files.
+    fn shows_changes(self) -> bool {
+        let mut copies = self.image.copies.iter().chain(&self.image.stage_copies);
+        self.keeps_start_script()
+            && !self.image.steps.iter().any(|step| hides_changes(step))
+            && !copies.any(may_replace_directories)
+    }
+
+    fn mentions(self, words: &[&str]) -> bool {
+        self.texts().any(|text| contains_any(&text, words))
+    }
+
+    /// Each step and each copy, in lower case.
+    fn texts(self) -> impl Iterator<Item = String> + use<'a> {
+        let copies = self.image.copies.iter().chain(&self.image.stage_copies);
+        let copies = copies.map(|file| format!("cp {} {}", file.source, file.target));
+        let steps = self.image.steps.iter().cloned();
+        steps.chain(copies).map(|text| text.to_lowercase())
+    }
+}
+
+fn contains_any(text: &str, words: &[&str]) -> bool {
+    words.iter().any(|word| text.contains(word))
+}
+
+/// True for a command about Flink's `lib` that brings only known jars, or none.
+fn adds_no_file_system(command: &str) -> bool {
+    let program = command.split_whitespace().next().unwrap_or("");
+    if ["apt", "apt-get", "chmod", "chown", "ls", "mkdir", "rm"].contains(&program) {
+        return true;
+    }
+
+    let names = command.split([' ', '"', '\'']).map(file_name);
+    let jars: Vec<&str> = names.filter(|name| name.contains(".jar")).collect();
+    !jars.is_empty() && jars.iter().all(|jar| contains_any(jar, &PLAIN_JARS))
+}
+
+/// True for a command that runs a script, or that unpacks or copies directories of Flink.
+fn hides_changes(command: &str) -> bool {
+    let is_prefix = |word: &&str| {
+        word.is_empty() || word.contains('=') || ["do", "else", "sudo", "then"].contains(word)
+    };
+    let mut words = command
+        .split([' ', '\t', '[', '"', ','])
+        .skip_while(is_prefix);
+    let path = words.next().unwrap_or("");
+    let program = file_name(path);
+
+    let is_own_program = path.contains('/') && !path.contains("bin/") && program != "configure";
+    let runs_script = is_own_program
+        || program.contains(".sh")
+        || ["sh", "bash", ".", "source"].contains(&program)
+        || program.starts_with("python") && command.contains(".py");
+    let is_for_home =
+        |word: &str| ["/opt/flink", "/opt", "."].contains(&word.trim_end_matches('/'));
+    let fills_home =
+        ["cp", "mv", "rsync", "tar", "unzip"].contains(&program) && words.any(is_for_home);
+    runs_script || fills_home || command.is_empty() || command.contains("<<")
+}
+
+/// True for a copy that can bring `conf`, `lib` or `plugins` without naming them.
+fn may_replace_directories(copy: &GivenFile) -> bool {
+    let target = copy.target.trim_end_matches(['/', '.']);
+    let ending = copy.source.rsplit_once('.').map(|(_, ending)| ending);
+    ["", "/opt", "/opt/flink"].contains(&target)
+        && !ending.is_some_and(|ending| FILE_ENDINGS.contains(&ending))
+}
