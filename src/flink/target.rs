@@ -239,7 +239,7 @@ pub enum Discovery {
     Named,
     /// A recursive search found it.
     Searched,
-    /// The search found it under a name such as `backup/flink.yaml`.
+    /// The search found it under a name such as `old/flink.yaml`.
     OldCopy,
     /// The search found it among the files that go into a jar. Flink reads no configuration from there.
     Resource,

@@ -9,6 +9,7 @@ use crate::flink::catalogue::{self, KeyMeaning};
 use crate::report::Severity;
 use crate::words::counted;
 use std::collections::HashSet;
+use strsim::osa_distance;
 
 pub(super) static RULE: Rule = Rule {
     id: "CF001",
@@ -18,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 Lines of `flink-conf.yaml` without a colon and a space between key and value. For options of high availability and
-restarts this is an error, for all others a warning, and for a key that Flink does not know an info. Lines that set no
+restarts this is an error, for all others a warning, and for a key that is not nearly an option an info. Lines that set no
 option at all are reported together, in one finding. If they continue the value above them, the finding is at that value.
 Lines of another program, such as settings of Log4j, are reported with the file to which they belong. `---`, `...` and
 directives are reported as info.
@@ -42,6 +43,9 @@ afterwards: the cluster does not find the jobs in another place.
 1.12 to 1.20. From 2.0 on there is only `config.yaml`, which is YAML.",
     check: Check::Config(check),
 };
+
+/// fctl looks for similar options for at most this many keys.
+const MOST_SEARCHED: usize = 20;
 
 const ONLY_LOGGED: &str = "Flink 1.12-1.20 only logs a WARN";
 
@@ -111,15 +115,15 @@ fn report_wrapped_value(
         .changes(subject, [value.entry.key.as_str()]);
 }
 
-/// The text of an ignored line. In a compose file, the name of the variable can stand before it:
+/// The text of an ignored line. In a compose file, a quote and the name of the variable can stand before it:
 /// `FLINK_PROPERTIES=rest.port:8081`.
 fn written_line<'a>(subject: &Subject<'a>, span: Span) -> &'a str {
     let line = subject.source.slice(span);
-    let line_in_quotes = line.trim_matches(['"', '\'']);
-    line_in_quotes
-        .strip_prefix("FLINK_PROPERTIES=")
-        .filter(|_| subject.is_embedded)
-        .unwrap_or(line)
+    if !subject.is_embedded {
+        return line;
+    }
+    let line = line.trim_matches(['"', '\'']);
+    line.strip_prefix("FLINK_PROPERTIES=").unwrap_or(line)
 }
 
 /// Where a line belongs that Flink would not read with `: ` either.
@@ -229,6 +233,13 @@ fn is_option(subject: &Subject<'_>, key: &str) -> bool {
     catalogue::meaning_of_key(key, subject.version()) != KeyMeaning::Unknown
 }
 
+/// True for an option, and for one with a typing error.
+fn means_option(subject: &Subject<'_>, key: &str) -> bool {
+    let similar = || catalogue::most_similar_key(key, subject.version());
+    is_option(subject, key)
+        || similar().is_some_and(|similar| osa_distance(key, similar.similar_to) <= 2)
+}
+
 type Edit = (Span, String);
 
 /// A line without `: ` that should set an option.
@@ -286,10 +297,9 @@ fn report_dropped_lines(
         let (mut same, others): (Vec<_>, Vec<_>) = unset.into_iter().partition(is_same);
 
         // With `: `, Flink would still ignore a key that is no option. The message names an option first.
-        same.sort_by_key(|line| !is_option(subject, line.key));
-        let loses_option = same
-            .first()
-            .is_some_and(|line| is_option(subject, line.key));
+        same.sort_by_cached_key(|line| !is_option(subject, line.key));
+        let mut first_lines = same.iter().take(MOST_SEARCHED);
+        let loses_option = first_lines.any(|line| means_option(subject, line.key));
         let severity = if loses_option || severity == Severity::Error {
             severity
         } else {

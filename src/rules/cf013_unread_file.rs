@@ -19,7 +19,7 @@ in `flink-conf.yaml` nor in Flink's own `config.yaml`.
 
 A compose file or a Dockerfile can also give the file to a container in which Flink does not read it: because the image has
 such a version, or because Flink looks in another directory. The rule also reports a service whose Dockerfile writes into
-the `flink-conf.yaml` of Flink 2.
+the `flink-conf.yaml` of Flink 2, and one that mounts a file that its Git repository does not have.
 
 In a recursive search, fctl also reports a file that no container gets, if a compose file in its directory or above starts
 Flink with Flink's own image, with that of Stateful Functions, or with one that is built from them. The other findings of
@@ -74,9 +74,19 @@ fn report_shadowed(subject: &Subject<'_>, findings: &mut Findings<'_>, lost_opti
         .help("move the options that you need into one of the two files, and delete the other; Flink 2.0 and later read only config.yaml");
 }
 
-/// Reports a Dockerfile that writes into the `flink-conf.yaml` of Flink 2.
-fn check_dockerfiles(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+/// Reports a mounted file that does not exist, and a Dockerfile that writes into the `flink-conf.yaml` of
+/// Flink 2.
+fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
+        if let FaultKind::MissingConfigFile { source } = &fault.kind {
+            let message = format!(
+                "this container mounts {source} as its configuration, but the file does not exist"
+            );
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .also(fault.other_places.iter().copied(), "the same here")
+                .help("correct the path, which begins in the directory of the compose file");
+        }
         if matches!(fault.kind, FaultKind::OldFileInImage { .. }) {
             findings
                 .at(
@@ -91,7 +101,7 @@ fn check_dockerfiles(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    check_dockerfiles(subject, findings);
+    check_containers(subject, findings);
 
     match &subject.target.role {
         FileRole::Read => {}

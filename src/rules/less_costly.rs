@@ -46,7 +46,7 @@ pub(super) fn soften(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
     soften_leftovers(subject, findings);
 
     let is_sample = started.is_sample();
-    // Who names an example wants to start it. A search also finds those that are only kept as a pattern.
+    // A user who names an example wants to start it. A search also finds examples that are kept as patterns.
     let is_named = subject.target.discovery == Discovery::Named;
     let is_in_compose = is_in_compose(subject);
     let is_on_one_machine = is_in_compose || has_local_zookeeper(subject);

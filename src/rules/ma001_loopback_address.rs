@@ -2,6 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::masters::is_loopback;
+use crate::config::{Entry, Origin};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -48,6 +49,9 @@ All.",
 /// TaskManagers read this option only if high availability is off.
 const RPC_ADDRESS: &str = "jobmanager.rpc.address";
 
+const HOST: &str = "taskmanager.host";
+const BIND_HOST: &str = "taskmanager.bind-host";
+
 /// A TaskManager that cannot be reached still registers and gets tasks: the JobManager answers on the
 /// connection that the TaskManager has opened. Data and the results of queries need new connections.
 const NO_EXCHANGE: &str =
@@ -66,8 +70,8 @@ const OPTIONS: [(&str, &str, Severity); 6] = [
         "no TaskManager on another host can register",
         Severity::Error,
     ),
-    ("taskmanager.bind-host", NO_EXCHANGE, Severity::Error),
-    ("taskmanager.host", NO_EXCHANGE, Severity::Error),
+    (BIND_HOST, NO_EXCHANGE, Severity::Error),
+    (HOST, NO_EXCHANGE, Severity::Error),
     (
         "rest.bind-address",
         "no client on another host can reach the JobManager",
@@ -92,8 +96,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         if !is_read || host_count < 2 && !is_in_container {
             continue;
         }
-        let entry = subject.config.get(key);
-        let Some(entry) = entry.filter(|entry| leads_to_own_host(key, entry.text().trim())) else {
+        // The finding about the other option names both.
+        let other = loopback_entry(subject, BIND_HOST).filter(|_| key == HOST);
+        let is_named = other.is_some_and(|other| other.origin == Origin::File);
+        let Some(entry) = loopback_entry(subject, key).filter(|_| !is_named) else {
             continue;
         };
 
@@ -112,14 +118,25 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             format!("the cluster has {host_count} hosts, but {consequence}")
         };
         let help = match key {
-            "taskmanager.host" | "rest.address" => {
-                "remove it: each process then finds its own address"
-            }
+            HOST | "rest.address" => "remove it: each process then finds its own address",
             RPC_ADDRESS => "set it to the host of the JobManager",
             _ => "write `0.0.0.0`",
         };
-        findings.value(severity, entry, message).help(help);
+        let host = loopback_entry(subject, HOST).filter(|_| key == BIND_HOST);
+        match host {
+            Some(host) => findings
+                .value(severity, entry, message)
+                .related(host.value_span, "this option has the same effect")
+                .help(format!("{help}, and remove `{HOST}`")),
+            None => findings.value(severity, entry, message).help(help),
+        };
     }
+}
+
+/// The entry of an option, if its address leads to the host of the caller.
+fn loopback_entry<'a>(subject: &Subject<'a>, key: &str) -> Option<&'a Entry> {
+    let entry = subject.config.get(key)?;
+    leads_to_own_host(key, entry.text().trim()).then_some(entry)
 }
 
 /// True if the manifests and `workers` start exactly one TaskManager.
@@ -148,7 +165,7 @@ fn check_config_map(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     }
 
-    let entry = subject.config.get("taskmanager.host");
+    let entry = subject.config.get(HOST);
     if let Some(entry) = entry.filter(|entry| ANY_ADDRESS.contains(&entry.text().trim())) {
         findings
             .value(Severity::Warning, entry, "each TaskManager announces this address: TaskManagers in different pods cannot exchange data")
@@ -162,7 +179,7 @@ const ANY_ADDRESS: [&str; 3] = ["0.0.0.0", "::", "[::]"];
 /// True if a process that connects to this address reaches its own host. A process can listen on
 /// 0.0.0.0, but not be reached there.
 fn leads_to_own_host(key: &str, address: &str) -> bool {
-    let is_for_others = [RPC_ADDRESS, "taskmanager.host"].contains(&key);
+    let is_for_others = [RPC_ADDRESS, HOST].contains(&key);
     is_loopback(address) || is_for_others && ANY_ADDRESS.contains(&address)
 }
 
@@ -172,7 +189,7 @@ fn is_read_in_container(subject: &Subject<'_>, key: &str) -> bool {
     processes.any(|process| {
         let reads_option = match key {
             "jobmanager.bind-host" | "rest.bind-address" => process.is_job_manager(),
-            RPC_ADDRESS | "taskmanager.bind-host" | "taskmanager.host" => !process.is_job_manager(),
+            RPC_ADDRESS | BIND_HOST | HOST => !process.is_job_manager(),
             // Only clients outside of the containers use the others.
             _ => false,
         };

@@ -75,7 +75,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         "the REST server listens on {server_port_text}, but clients use port {client_port}"
     );
     // Clients outside of a container use the port that it publishes.
-    let severity = if subject.is_embedded {
+    let severity = if subject.is_embedded || subject.target.started.is_given_to_container {
         Severity::Info
     } else {
         Severity::Warning

@@ -32,7 +32,7 @@ fn mount(source: &str) -> String {
 #[test]
 fn a_search_only_mentions_mistakes_in_old_copies_and_resources() {
     for path in [
-        "backup/flink-conf.yaml",
+        "old/flink-conf.yaml",
         "job/src/main/resources/flink-conf.yaml",
     ] {
         assert_eq!(severities("KY008", &[(path, TINY)]), ["info"], "{path}");
@@ -203,6 +203,11 @@ fn a_correction_that_changes_nothing_is_an_info() {
         ["warning"]
     );
 
+    assert_eq!(
+        of_file("CF001", "rest.port: 1\nstate.checkpoint.dir=a\n"),
+        ["warning"]
+    );
+
     let switch = "execution.checkpointing: true\n";
     assert_eq!(of_file("KY001", switch), ["warning"]);
     let with_interval = format!("{switch}execution.checkpointing.interval: 10 s\n");
@@ -273,4 +278,156 @@ fn a_directory_that_a_script_creates_is_not_created_by_docker() {
 fn a_search_only_mentions_an_example_that_nobody_filled_in() {
     let text = "services:\n  job:\n    image: flink:1.20.1\n    command: standalone-job --job-classname com.job.ClassName\n";
     assert_eq!(severities("CF012", &[("compose.yaml", text)]), ["info"]);
+}
+
+#[test]
+fn a_leftover_that_something_deploys_is_checked_fully() {
+    let resource = "job/src/main/resources/flink-conf.yaml";
+    let script = format!("cp {resource} $FLINK_HOME/conf\n");
+    let files = [(resource, TINY), ("deploy.sh", &script)];
+    assert_eq!(severities("KY008", &files), ["error"]);
+
+    let files = [("old/flink-conf.yaml", TINY), ("kustomization.yaml", "")];
+    assert_eq!(severities("KY008", &files), ["error"]);
+}
+
+#[test]
+fn options_can_come_from_outside_of_the_compose_file() {
+    let address = ("flink-conf.yaml", "jobmanager.rpc.address: jobmanager\n");
+    let mounted = mount("./flink-conf.yaml");
+    for variable in ["[FLINK_PROPERTIES]", "{FLINK_PROPERTIES: '${OPTIONS}'}"] {
+        let text = compose(&format!("{mounted}\nenvironment: {variable}"));
+        assert_eq!(
+            severities("KY008", &[address, ("compose.yaml", &text)]),
+            NONE
+        );
+    }
+
+    let with_env_file = compose(&format!("{mounted}\nenv_file: .env"));
+    assert_eq!(
+        severities("XF007", &[address, ("compose.yaml", &with_env_file)]),
+        NONE
+    );
+
+    let other = ("compose.override.yaml", "services: {}\n");
+    let on_s3 = "environment: {FLINK_PROPERTIES: 'state.checkpoints.dir: s3://harbour/c'}";
+    for (rule, fields) in [("KY008", &*mounted), ("XF004", on_s3), ("XF009", on_s3)] {
+        let text = compose(fields);
+        let alone = [address, ("compose.yaml", &text)];
+        assert_ne!(severities(rule, &alone), NONE, "{rule}");
+        assert_eq!(
+            severities(rule, &[alone[0], alone[1], other]),
+            NONE,
+            "{rule}"
+        );
+    }
+}
+
+#[test]
+fn a_script_can_reach_the_start_script_in_many_ways() {
+    let text = "services:\n  jobmanager:\n    build: .\n    command: jobmanager\n    environment: {FLINK_PROPERTIES: 'rest.port: 9000'}\n";
+    let with_script = |step: &str, script: &str| {
+        let dockerfile =
+            format!("FROM flink:1.20\n{step}\nCOPY up.sh /up.sh\nENTRYPOINT [\"/up.sh\"]\n");
+        severities(
+            "XF006",
+            &[
+                ("compose.yaml", text),
+                ("Dockerfile", &dockerfile),
+                ("up.sh", script),
+            ],
+        )
+    };
+    assert_eq!(
+        with_script("", "exec jobmanager.sh start-foreground"),
+        ["warning"]
+    );
+    assert_eq!(with_script("", "exec ${NEXT:-/docker-entrypoint.sh}"), NONE);
+    assert_eq!(
+        with_script("RUN mv /docker-entrypoint.sh /next", "exec /next"),
+        NONE
+    );
+    assert_eq!(with_script("", "exec supervisord -c /etc/flink.conf"), NONE);
+}
+
+#[test]
+fn the_build_file_can_show_that_a_file_is_for_an_old_version() {
+    let with_build_file = |name: &str, text: &str| {
+        severities("KY008", &[("conf/flink-conf.yaml", TINY), (name, text)])
+    };
+    assert_eq!(
+        with_build_file("pom.xml", "<flink.version>1.9.2</flink.version>"),
+        NONE
+    );
+    assert_eq!(
+        with_build_file("build.sbt", "val flinkVersion = \"1.7.0\""),
+        NONE
+    );
+    assert_eq!(
+        with_build_file("pom.xml", "<flink.version>1.17.2</flink.version>"),
+        ["error"]
+    );
+}
+
+#[test]
+fn a_mounted_file_that_the_repository_does_not_have() {
+    let text = compose(&mount("./conf/flink-conf.yaml"));
+    let beside = |other: (&str, &str)| {
+        severities(
+            "CF013",
+            &[(".git/HEAD", ""), ("compose.yaml", &text), other],
+        )
+    };
+    assert_eq!(beside(("README.md", "")), ["warning"]);
+    for other in [
+        ("conf/flink-conf.yaml", SIZES),
+        ("conf/flink-conf.yaml.example", ""),
+        (".gitignore", "/conf/\n"),
+        ("Makefile", "conf/flink-conf.yaml:\n"),
+    ] {
+        assert_eq!(beside(other), NONE, "{other:?}");
+    }
+}
+
+#[test]
+fn what_the_containers_do_not_need_from_a_file() {
+    let with_fields = |options: &str, fields: &str| {
+        severities(
+            "CF013",
+            &[
+                ("flink-conf.yaml", options),
+                ("compose.yaml", &compose(fields)),
+            ],
+        )
+    };
+    let slots = "taskmanager.numberOfTaskSlots: 4\n";
+    assert_eq!(with_fields(slots, "restart: always"), ["warning"]);
+    assert_eq!(
+        with_fields(slots, "environment: [TASK_MANAGER_NUMBER_OF_TASK_SLOTS=4]"),
+        ["info"]
+    );
+    let for_host = format!("{slots}jobmanager.bind-host: localhost\n");
+    assert_eq!(with_fields(&for_host, "restart: always"), ["info"]);
+}
+
+#[test]
+fn addresses_and_ports_of_a_mounted_file() {
+    let text = compose(&mount("./flink-conf.yaml"));
+    let of_mounted = |rule: &str, options: &str| {
+        severities(
+            rule,
+            &[("flink-conf.yaml", options), ("compose.yaml", &text)],
+        )
+    };
+    let both = "taskmanager.host: localhost\ntaskmanager.bind-host: localhost\n";
+    assert_eq!(of_mounted("MA001", both), ["warning"]);
+    assert_eq!(of_mounted("MA006", "rest.bind-port: 8000\n"), ["info"]);
+}
+
+#[test]
+fn the_default_of_a_variable_can_be_on_a_volume_of_root() {
+    let text = compose(
+        "volumes: [./state:/state]\nenvironment: {FLINK_PROPERTIES: 'state.checkpoints.dir: ${PLACE:-file:///state}'}",
+    );
+    assert_eq!(severities("CP011", &[("compose.yaml", &text)]), ["warning"]);
 }

@@ -41,7 +41,7 @@ fn pods(role: &str, options: &str, fields: &str) -> String {
 #[test]
 fn the_roles_of_an_account_can_be_anywhere_in_the_project() {
     for (name, text, expected) in [
-        ("README.md", "Apply the files.".to_owned(), "warning"),
+        ("README.md", "Apply the files.".to_owned(), ""),
         ("roles/a.yaml", role("pods"), "warning"),
         ("roles/a.yaml", role("pods, deployments"), ""),
         (

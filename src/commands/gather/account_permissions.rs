@@ -1,8 +1,8 @@
 //! Searches a project for the roles and bindings of the JobManager's service account.
 
 use super::file_text::{FileText, LoadedConfigs};
-use super::files_around::is_script;
-use super::related_files::{Cache, is_yaml};
+use super::files_around::{is_script, is_yaml};
+use super::related_files::Cache;
 use crate::config::decode;
 use crate::config::manifest::AccessRules;
 use crate::flink::target::Completeness;

@@ -2,7 +2,9 @@
 
 use super::containers::read_text;
 use super::file_text::FileText;
-use super::files_around::{any_file_around, is_created_by_docker, is_script};
+use super::files_around::{
+    any_file_around, is_created_by_docker, is_never_created, is_script, is_yaml, may_be_merged,
+};
 use super::readers::{find_built_service, find_service};
 use super::replaced_script::{add_replaced_scripts, dockerfile_program};
 use crate::config::manifest::{
@@ -10,6 +12,7 @@ use crate::config::manifest::{
 };
 use crate::flink::Version;
 use crate::io::{Bounds, ConfigFile};
+use std::cell::LazyCell;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -18,6 +21,10 @@ use std::sync::Arc;
 pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest) {
     let bounds = &text.file.bounds;
     let path = text.path.as_deref().and_then(|path| bounds.real_path(path));
+    let is_merged = LazyCell::new(|| {
+        path.as_deref()
+            .is_some_and(|path| may_be_merged(path, bounds))
+    });
     let has_official_base = |fault: &ContainerFault| {
         let service = fault.built_service.as_deref();
         service.is_none_or(|service| is_based_on_flink(text.file, service, &fault.kind))
@@ -29,6 +36,9 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         FaultKind::RefusedFile(Refusal::MissingContext { directory }) => path
             .as_deref()
             .is_some_and(|path| is_missing_in_repository(path, directory)),
+        FaultKind::MissingConfigFile { source } => path
+            .as_deref()
+            .is_some_and(|path| is_never_created(path, source, bounds) && !*is_merged),
         FaultKind::UnwritableDirectory {
             volume,
             is_host_directory: true,
@@ -42,14 +52,24 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         FaultKind::HiddenJars { directory } => path
             .as_deref()
             .is_some_and(|path| lacks_flink_jars(path, directory, bounds)),
-        FaultKind::UnknownHost { .. } | FaultKind::SeparateNetworks { .. } => path
-            .as_deref()
-            .is_some_and(|path| !may_be_merged(path, bounds)),
+        FaultKind::UnknownHost { .. } | FaultKind::SeparateNetworks { .. } => {
+            path.is_some() && !*is_merged
+        }
+        FaultKind::NoAddress { service: Some(_) }
+        | FaultKind::NamelessJobManager { .. }
+        | FaultKind::UnknownService { .. } => !*is_merged,
         _ => true,
     };
 
     for inner in &mut manifest.inner {
         add_built_plugins(text.file, inner);
+        let mut entries = inner.config.entries.iter();
+        if inner.service().is_some()
+            && entries.any(|entry| entry.text().contains("://"))
+            && *is_merged
+        {
+            forget_plugins(inner);
+        }
     }
     add_replaced_scripts(text.file, manifest);
     manifest.inner.retain_mut(|inner| {
@@ -72,28 +92,11 @@ fn add_built_plugins(file: &ConfigFile, inner: &mut EmbeddedConfig) {
     }
 }
 
-/// True if Docker Compose may merge the file with another one, which can add names, networks and
-/// variables.
-fn may_be_merged(path: &Path, bounds: &Bounds) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let is_override = |other: &Path| {
-        let other_name = other.file_name().unwrap_or_default().to_string_lossy();
-        other.parent() == path.parent() && other_name.contains("compose.override")
-    };
-    let merges_it = |text: &str| {
-        let joined = text.replace("\\\n", " ");
-        let includes = text.contains("include:") || text.contains("extends:");
-        let mut lines = joined.lines().filter(|line| line.contains(&*name));
-        lines.any(|line| {
-            includes || line.matches(".yml").count() + line.matches(".yaml").count() > 1
-        })
-    };
-    let can_merge = |other: &Path| {
-        other != path && (is_yaml(other) || is_script(other) || other.ends_with(".env"))
-    };
-    name.contains("override")
-        || any_file_around(path, bounds, is_override, |_| true)
-        || any_file_around(path, bounds, can_merge, merges_it)
+/// Another file can give the services another image, or further plugins.
+fn forget_plugins(inner: &mut EmbeddedConfig) {
+    for process in &mut inner.started.processes {
+        Arc::make_mut(process).plugins = None;
+    }
 }
 
 /// True if a directory beside a compose file has some jars, and nothing suggests that it gets
@@ -110,7 +113,8 @@ fn lacks_flink_jars(path: &Path, directory: &str, bounds: &Bounds) -> bool {
         "log4j",
     ];
 
-    let real_path = bounds.real_path(&path.with_file_name(directory));
+    let real_path = path.with_file_name(directory).canonicalize().ok();
+    let real_path = real_path.filter(|real_path| bounds.contain_real_path(real_path));
     let Some(entries) = real_path.and_then(|real_path| std::fs::read_dir(real_path).ok()) else {
         return false;
     };
@@ -176,11 +180,6 @@ fn mentions_task_manager(text: &str) -> bool {
         rests
             .any(|rest| !rest.starts_with('.') || rest.starts_with(".sh") || rest.starts_with(".y"))
     })
-}
-
-fn is_yaml(path: &Path) -> bool {
-    let extension = path.extension().unwrap_or_default();
-    extension == "yml" || extension == "yaml"
 }
 
 /// True if a directory beside a compose file does not exist, although the whole repository is there. A

@@ -132,6 +132,8 @@ pub(super) struct DirectoryContainers {
     /// For each file of the host, the containers that get it. They include those of a compose file in
     /// `docker` or a similar directory below this one, if the file is outside of that directory.
     by_file: HashMap<PathBuf, Vec<Rc<DescribedContainer>>>,
+    /// The file of Maven, Gradle or sbt.
+    pub(super) build_file: Option<PathBuf>,
     /// True for the root of a repository.
     is_repository: bool,
     /// True for a directory in which everybody may write.
@@ -215,6 +217,7 @@ fn read_directory(directory: &Path, bounds: &Bounds) -> DirectoryContainers {
     let names = DirectoryNames::read(directory);
     let metadata = std::fs::metadata(directory);
     let mut found = DirectoryContainers {
+        build_file: names.build_file.map(|name| directory.join(name)),
         is_repository: names.is_repository(directory),
         is_for_all: metadata.is_ok_and(|metadata| metadata.mode() & 0o1000 != 0),
         ..DirectoryContainers::default()
@@ -566,7 +569,7 @@ pub(super) fn file_at(files: &[MountedFile], path: &str) -> Option<MountedFile> 
 }
 
 /// An absolute path without `.` and `..`.
-fn normalized(path: &Path) -> PathBuf {
+pub(super) fn normalized(path: &Path) -> PathBuf {
     let mut normalized = PathBuf::new();
     for part in path.components() {
         match part {

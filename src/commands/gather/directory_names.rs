@@ -9,12 +9,16 @@ const MOST_FILES: usize = 20;
 /// Directories in which people keep compose files, besides those that begin with `docker` or `compose`.
 const COMPOSE_DIRECTORIES: [&str; 5] = ["deploy", "deployment", "dev", "infra", "local"];
 
+const BUILD_FILES: [&str; 3] = ["build.gradle", "build.sbt", "pom.xml"];
+
 /// The names in a directory, each kind in alphabetical order.
 #[derive(Default)]
 pub(super) struct DirectoryNames {
     /// The files with a usual name, and then other YAML files, such as `stack.yml`.
     pub(super) compose_files: Vec<String>,
     pub(super) dockerfiles: Vec<String>,
+    /// The file of Maven, Gradle or sbt.
+    pub(super) build_file: Option<&'static str>,
     directories: Vec<String>,
     /// True if the directory could be listed, and has no `.git`.
     lacks_git: bool,
@@ -46,6 +50,8 @@ impl DirectoryNames {
                     .extend(is_compose_directory(&lower_name).then_some(name));
             } else if is_yaml && has_usual_beginning(&lower_name) {
                 names.compose_files.push(name);
+            } else if let Some(known) = BUILD_FILES.into_iter().find(|known| *known == name) {
+                names.build_file = names.build_file.max(Some(known));
             } else if is_dockerfile_name(&name) {
                 names.dockerfiles.push(name);
             } else if is_yaml && FileName::of(&name) == FileName::Other {

@@ -1,7 +1,8 @@
 //! Searches the files around a compose file or a manifest for what they say about it.
 
-use super::containers::read_text;
+use super::containers::{normalized, read_text};
 use super::directory_names::is_dockerfile_name;
+use crate::config::manifest::{contains_any, file_name};
 use crate::io::Bounds;
 use std::path::{Path, PathBuf};
 
@@ -31,6 +32,52 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
     !exists && !any_file_around(path, bounds, can_change_owner, changes_owner)
 }
 
+/// True if the repository of a compose file lacks a file, and nothing suggests that somebody creates it.
+/// `source` is relative to the compose file.
+pub(super) fn is_never_created(path: &Path, source: &str, bounds: &Bounds) -> bool {
+    /// Parts of commands that write a file, and the colon behind a target of make.
+    const WRITING_TEXTS: [&str; 8] = ["cp ", "mv ", "ln ", ">", "curl", "wget", "tee ", ":"];
+
+    let wanted = normalized(&path.with_file_name(source));
+    let mut levels = path.ancestors();
+    let repository = levels.find(|level| level.join(".git").exists());
+    let is_within = repository.is_some_and(|root| wanted.starts_with(root));
+    if !is_within || !bounds.contain_real_path(&wanted) || wanted.symlink_metadata().is_ok() {
+        return false;
+    }
+
+    let name = file_name(source);
+    let directory = wanted.parent().filter(|parent| bounds.contain(parent));
+    let entries = directory.and_then(|directory| std::fs::read_dir(directory).ok());
+    let mut names = entries
+        .into_iter()
+        .flatten()
+        .flatten()
+        .map(|entry| entry.file_name());
+    let has_template = names.any(|other| other.to_string_lossy().contains(name));
+
+    let writes_file = |text: &str| {
+        let mut lines = text.lines().filter(|line| line.contains(name));
+        lines.any(|line| contains_any(line, &WRITING_TEXTS))
+    };
+    let ignores_file = |text: &str| {
+        let mut names = text
+            .lines()
+            .map(|line| file_name(line.trim().trim_end_matches(['/', '*'])));
+        names.any(|ignored| {
+            !ignored.trim_matches('.').is_empty() && source.split('/').any(|part| part == ignored)
+        })
+    };
+    !has_template
+        && !any_file_around(path, bounds, is_script, writes_file)
+        && !any_file_around(
+            path,
+            bounds,
+            |other| other.ends_with(".gitignore"),
+            ignores_file,
+        )
+}
+
 /// True if the scripts and pages around a manifest name versions of the Flink Kubernetes operator, and all
 /// of them are older than 1.7.
 pub(super) fn has_old_operator(path: &Path, bounds: &Bounds) -> bool {
@@ -49,6 +96,35 @@ fn operator_versions(text: &str) -> impl Iterator<Item = (u32, u32)> {
         let mut numbers = rest.split('.').map(|number| number.parse().ok());
         Some((numbers.next()??, numbers.next()??))
     })
+}
+
+/// True if Docker Compose may merge the file with another one, which can add names, networks and
+/// variables.
+pub(super) fn may_be_merged(path: &Path, bounds: &Bounds) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let is_override = |other: &Path| {
+        let other_name = other.file_name().unwrap_or_default().to_string_lossy();
+        other.parent() == path.parent() && other_name.contains("compose.override")
+    };
+    let merges_it = |text: &str| {
+        let joined = text.replace("\\\n", " ");
+        let includes = text.contains("include:") || text.contains("extends:");
+        let mut lines = joined.lines().filter(|line| line.contains(&*name));
+        lines.any(|line| {
+            includes || line.matches(".yml").count() + line.matches(".yaml").count() > 1
+        })
+    };
+    let can_merge = |other: &Path| {
+        other != path && (is_yaml(other) || is_script(other) || other.ends_with(".env"))
+    };
+    name.contains("override")
+        || any_file_around(path, bounds, is_override, |_| true)
+        || any_file_around(path, bounds, can_merge, merges_it)
+}
+
+pub(super) fn is_yaml(path: &Path) -> bool {
+    let extension = path.extension();
+    extension.is_some_and(|extension| extension == "yaml" || extension == "yml")
 }
 
 pub(super) fn is_script(path: &Path) -> bool {

@@ -2,6 +2,7 @@
 
 use super::assessed::{LoadOptions, LoadedConfig, build_target, overlay};
 use super::file_text::{FileText, known_version};
+use super::job_version::old_job_version;
 use super::neighbours;
 use super::readers::FileReaders;
 use super::shadowed_file::add_lost_options;
@@ -32,9 +33,7 @@ pub(super) fn read(
 ) -> Result<LoadedConfig, Error> {
     let readers = find_readers(&text, options);
     let file_name = file_name(&text, args, options, &readers)?;
-    let known_version = known_version(&exact_neighbours(&text), args)
-        .or_else(|| options.agreed())
-        .or_else(|| readers.version());
+    let known_version = find_version(&text, file_name, args, options, &readers);
     let mut choice = choose(&text, file_name, known_version)?;
     readers.correct_role(&mut choice);
     text.check_is_text(choice.reader)?;
@@ -63,7 +62,6 @@ pub(super) fn read(
     let directory = path.as_deref().and_then(Path::parent);
     let mut target = build_target(choice, &config, &file.beside, args, options);
     readers.describe(&mut target, &config, &file.bounds);
-    target.started.is_given_to_container = !readers.is_empty();
     target.completeness = added.completeness;
     if matches!(target.deployment, Deployment::Yarn | Deployment::Unknown) {
         let bounds = &file.bounds;
@@ -96,6 +94,25 @@ pub(super) fn read(
         joined_files: Vec::new(),
         project: None,
     })
+}
+
+/// The Flink version that the user, an installation, `fctl.toml`, an image or a build file names.
+fn find_version(
+    text: &FileText<'_>,
+    file_name: FileName,
+    args: &TargetArgs,
+    options: LoadOptions,
+    readers: &FileReaders,
+) -> Option<(Version, FactSource)> {
+    let of_jobs = || {
+        let path = readers.real_path.as_deref();
+        let may_be_old = file_name == FileName::Legacy && !readers.has_image();
+        old_job_version(path.filter(|_| may_be_old)?, &text.file.bounds)
+    };
+    known_version(&exact_neighbours(text), args)
+        .or_else(|| options.agreed())
+        .or_else(|| readers.version())
+        .or_else(of_jobs)
 }
 
 /// Fails if fctl cannot tell what Flink loads.

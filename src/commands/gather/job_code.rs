@@ -3,6 +3,7 @@
 use super::assessed::LoadedConfig;
 use super::containers::read_text;
 use super::file_text::LoadedConfigs;
+use super::related_files::Cache;
 use crate::flink::options;
 use crate::io::ConfigFile;
 use std::cell::LazyCell;
@@ -58,10 +59,14 @@ fn repository_root(file: &ConfigFile) -> Option<PathBuf> {
     repository.or_else(nearest).map(Path::to_owned)
 }
 
+/// Reads the code of a repository once for all of its compose files.
 fn has_checkpointing_job(root: PathBuf) -> bool {
-    let files = code_files(root);
-    let mut texts = files.iter().filter_map(|path| read_text(path));
-    texts.any(|text| text.lines().any(turns_checkpoints_on))
+    static KNOWN: Cache<PathBuf, bool> = Cache::new();
+    *KNOWN.get(root.clone(), || {
+        let files = code_files(root);
+        let mut texts = files.iter().filter_map(|path| read_text(path));
+        texts.any(|text| text.lines().any(turns_checkpoints_on))
+    })
 }
 
 fn turns_checkpoints_on(line: &str) -> bool {

@@ -2,20 +2,19 @@
 
 use super::assessed::LoadedConfig;
 use super::directory_names::is_resource;
+use super::unused_file::is_deployed_from;
 use crate::flink::target::Discovery;
 use crate::io::ConfigFile;
 use std::path::Path;
 
-/// The names of directories, and words in the names of files, that mark an old copy.
-const COPY_WORDS: [&str; 7] = [
-    "backup",
-    "backups",
-    "bak",
-    "bkp",
-    "copy",
-    "deprecated",
-    "old",
-];
+/// The names of directories, and the last words in the names of files, that mark an old copy.
+const OLD_WORDS: [&str; 4] = ["bak", "bkp", "deprecated", "old"];
+
+/// These words can also be the name of a job. They count only behind the usual name of a file.
+const COPY_WORDS: [&str; 2] = ["backup", "copy"];
+
+/// What deploys a file can be this many directories above it.
+const MOST_LEVELS: usize = 7;
 
 /// How a configuration was found.
 pub(super) fn discovery(file: &ConfigFile, loaded: &LoadedConfig) -> Discovery {
@@ -31,39 +30,43 @@ pub(super) fn discovery(file: &ConfigFile, loaded: &LoadedConfig) -> Discovery {
         && (target.started.is_given_to_container
             || target.masters.is_some()
             || file.beside.home.is_some());
-    if is_used {
-        Discovery::Searched
+    let leftover = if is_used {
+        None
     } else if is_old_copy(path) {
-        Discovery::OldCopy
-    } else if is_plain && is_resource(path) {
-        Discovery::Resource
+        Some(Discovery::OldCopy)
     } else {
-        Discovery::Searched
-    }
+        // People apply manifests from the resources of a job, but not from those of its tests.
+        let is_for_tests = path.ancestors().any(|level| level.ends_with("src/test"));
+        ((is_plain || is_for_tests) && is_resource(path)).then_some(Discovery::Resource)
+    };
+    leftover
+        .filter(|_| !is_deployed(file))
+        .unwrap_or(Discovery::Searched)
 }
 
-/// True for `backup/flink.yaml`, `flink-old.yaml` and `compose copy 2.yaml`, but not for `copy-job.yaml`.
-fn is_old_copy(path: &Path) -> bool {
-    let is_copy_word = |word: &str| {
-        COPY_WORDS
-            .iter()
-            .any(|copy| word.eq_ignore_ascii_case(copy))
+/// True if a script, a chart or a kustomization above the file can deploy it.
+fn is_deployed(file: &ConfigFile) -> bool {
+    let Some(path) = file.bounds.real_path(Path::new(&file.given)) else {
+        return true;
     };
-    let directories = path.parent().into_iter().flatten();
-    // A directory `copy` can be that of a job that copies data.
-    let mut directories =
-        directories.filter_map(|name| name.to_str().filter(|name| *name != "copy"));
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let levels = path.ancestors().skip(1).take(MOST_LEVELS);
+    let mut levels = levels.filter(|level| file.bounds.contain_real_path(level));
+    levels.any(|level| is_deployed_from(level, &name))
+}
 
-    let stem = path.file_stem().unwrap_or_default().to_string_lossy();
+/// True for `old/flink.yaml`, `flink-old.yaml` and `compose copy 2.yaml`, but not for `orders-copy.yaml`.
+fn is_old_copy(path: &Path) -> bool {
+    let path = path.to_string_lossy().to_lowercase();
+    let (directory, name) = path.rsplit_once('/').unwrap_or(("", &path));
+    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
     let stem = stem.trim_end_matches(|c: char| !c.is_alphabetic());
     let (start, last_word) = stem.rsplit_once(['-', '_', '.', ' ']).unwrap_or(("", ""));
-    // `orders-copy.yaml` and `orders-backup.yaml` can describe such a job, too.
-    let is_of_flink = ["compose", "flink-conf"]
-        .iter()
-        .any(|name| start.contains(name));
-    let may_be_job = ["copy", "backup", "backups"].contains(&last_word) && !is_of_flink;
 
-    directories.any(is_copy_word) || is_copy_word(last_word) && !may_be_job
+    let has_usual_name = start.contains("compose") || start.contains("flink-conf");
+    directory.split('/').any(|name| OLD_WORDS.contains(&name))
+        || OLD_WORDS.contains(&last_word)
+        || has_usual_name && COPY_WORDS.contains(&last_word)
 }
 
 #[cfg(test)]
@@ -74,7 +77,7 @@ mod tests {
     #[test]
     fn names_of_old_copies() {
         for path in [
-            "Backup/flink.yaml",
+            "Bak/flink.yaml",
             "a/old/b/c.yml",
             "flink_old.yaml",
             "compose copy 2.yaml",
@@ -83,7 +86,7 @@ mod tests {
         }
         for path in [
             "old.yaml",
-            "copy/job.yaml",
+            "backup/job.yaml",
             "orders-backup.yaml",
             "gold/threshold.yaml",
         ] {

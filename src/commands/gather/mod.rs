@@ -25,6 +25,7 @@ mod helmfile;
 mod ignored_lines;
 mod job_code;
 pub(crate) mod job_managers;
+mod job_version;
 mod judged;
 pub(crate) mod kubernetes;
 mod kustomize;

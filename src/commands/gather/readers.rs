@@ -4,7 +4,7 @@ use super::containers::{
     CONFIG_NAMES, DescribedContainer, MountedFile, around, config_names, read_text,
 };
 use super::embedded_version::{LATEST_IMAGE, NAME_A_VERSION};
-use super::files_around::is_created_by_docker;
+use super::files_around::{is_created_by_docker, may_be_merged};
 use crate::config::decode;
 use crate::config::manifest::{
     ContainerFault, FaultKind, FlinkProcess, ImageVersion, LOCAL_DIRECTORIES, LOG_FILES, Role,
@@ -81,6 +81,13 @@ impl FileReaders {
         self.readers.is_empty() && self.misplaced.is_empty()
     }
 
+    /// True if the image of one of the containers says something about the Flink version.
+    pub(super) fn has_image(&self) -> bool {
+        self.readers
+            .iter()
+            .any(|reader| reader.container.image.is_some())
+    }
+
     /// True if containers get the file, and none of them gets the directory around it.
     pub(super) fn get_only_this_file(&self) -> bool {
         !self.readers.is_empty() && self.readers.iter().all(|reader| reader.file.is_mount)
@@ -123,7 +130,8 @@ impl FileReaders {
     /// Adds what the containers say about the processes that read the file.
     pub(super) fn describe(&self, target: &mut Target, config: &Config, bounds: &Bounds) {
         target.java = self.java();
-        target.started.processes = self.processes(config, target.version);
+        target.started.processes = self.processes(config, target.version, bounds);
+        target.started.is_given_to_container = !self.is_empty();
         let mut containers = self.readers.iter().map(|reader| &reader.container);
         target.started.is_in_compose = containers.clone().any(|c| !c.service.is_empty());
         target.started.has_own_localhost =
@@ -159,13 +167,18 @@ impl FileReaders {
 
     /// The processes that read the file. Empty if several compose files start them, and if an unknown
     /// container could be the only JobManager or TaskManager.
-    fn processes(&self, config: &Config, version: Version) -> Vec<Arc<FlinkProcess>> {
+    fn processes(
+        &self,
+        config: &Config,
+        version: Version,
+        bounds: &Bounds,
+    ) -> Vec<Arc<FlinkProcess>> {
         let readers = self.readers.iter();
         let files: BTreeSet<_> = readers
             .clone()
             .map(|reader| &reader.container.path)
             .collect();
-        let known: Vec<_> = readers.filter_map(|r| r.process(config, version)).collect();
+        let mut known: Vec<_> = readers.filter_map(|r| r.process(config, version)).collect();
         let has = |wanted: bool| {
             known
                 .iter()
@@ -175,6 +188,17 @@ impl FileReaders {
         let is_sure = known.len() == self.readers.len() || has(true) && has(false);
         if files.len() > 1 || !is_sure {
             return Vec::new();
+        }
+
+        let mut containers = self.readers.iter().map(|reader| &reader.container);
+        let may_have_more_options = containers.any(|c| c.variables.hides_properties)
+            || !known.is_empty() && files.iter().any(|path| may_be_merged(path, bounds));
+        let is_unclear =
+            |process: &&mut Arc<FlinkProcess>| may_have_more_options || !process.shows_arguments;
+        for process in known.iter_mut().filter(is_unclear) {
+            let process = Arc::make_mut(process);
+            process.shows_arguments = false;
+            process.calls_itself = false;
         }
         known
     }

@@ -2,6 +2,7 @@
 //! the resources of a kustomization.
 
 use super::file_text::FileText;
+use super::files_around::is_yaml;
 use super::kustomize::Kustomization;
 use crate::config::decode;
 use crate::config::manifest::{
@@ -170,11 +171,6 @@ fn read_directory(real_directory: &Path) -> Vec<FileObjects> {
         (!objects.is_empty()).then(|| (Arc::from(path.to_string_lossy()), Arc::new(objects)))
     });
     files.collect()
-}
-
-pub(super) fn is_yaml(path: &Path) -> bool {
-    let extension = path.extension();
-    extension.is_some_and(|extension| extension == "yaml" || extension == "yml")
 }
 
 /// Values that are made once for all threads.

@@ -4,11 +4,12 @@
 use super::containers::{DescribedContainer, file_at, read_text};
 use super::readers::{ServiceFile, find_service};
 use crate::config::manifest::{
-    ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, Manifest,
+    ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, Manifest, contains_any,
+    file_name,
 };
 use crate::config::{Entry, NoteKind};
 use crate::io::ConfigFile;
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::path::PathBuf;
 
 /// The programs in Flink's `bin` that people start. None of them reads `FLINK_PROPERTIES`.
@@ -27,8 +28,13 @@ const FLINK_PROGRAMS: [&str; 9] = [
 /// Programs that do only what their arguments say.
 const PLAIN_PROGRAMS: [&str; 6] = ["bash", "python", "python3", "sh", "sleep", "tail"];
 
-/// Texts with which a script can read the variable.
-const READING_TEXTS: [&str; 4] = ["FLINK_PROPERTIES", "envsubst", "printenv", "${!"];
+const VARIABLE: &str = "FLINK_PROPERTIES";
+
+/// Texts with which a script can read the variable, or call the start script of the image.
+const READING_TEXTS: [&str; 5] = [VARIABLE, "docker-entrypoint", "envsubst", "printenv", "${!"];
+
+/// Endings of files that tell a program such as supervisord what to start.
+const SETTINGS: [&str; 5] = ["cfg", "conf", "ini", "service", "toml"];
 
 /// At most this many scripts are read for one container.
 const MOST_SCRIPTS: usize = 10;
@@ -52,7 +58,7 @@ pub(super) fn add_replaced_scripts(file: &ConfigFile, manifest: &mut Manifest) {
         inner
             .started
             .faults
-            .retain(|other| !is_said_by(&all, other));
+            .retain(|other| !is_repeated_in(&all, other));
         let Some(fault) = fault else { continue };
         if read_index.is_some() {
             moved_faults.append(&mut inner.started.faults);
@@ -73,12 +79,12 @@ pub(super) fn add_replaced_scripts(file: &ConfigFile, manifest: &mut Manifest) {
 }
 
 /// True if one of the faults of variables says the same as this fault of a container.
-fn is_said_by(all: &[ContainerFault], fault: &ContainerFault) -> bool {
+fn is_repeated_in(all: &[ContainerFault], fault: &ContainerFault) -> bool {
     let FaultKind::SkippedVariable { variable, script } = &fault.kind else {
         return false;
     };
     let names_script = |other: &ContainerFault| matches!(&other.kind, FaultKind::ReplacedScript { program, .. } if program == script);
-    variable == READING_TEXTS[0] && all.iter().any(names_script)
+    variable == VARIABLE && all.iter().any(names_script)
 }
 
 /// Makes one finding of the services that start the same program.
@@ -99,13 +105,13 @@ fn replaced_script(file: &ConfigFile, inner: &EmbeddedConfig) -> Option<Containe
     }
     let container = find_service(file, inner.service()?)?;
     let variables = &container.variables;
-    let program = unreading_program(file, &container)?;
+    let program = program_that_ignores_variable(file, &container)?;
 
     // Several services can have the text through an alias.
     let processes = inner.started.processes.iter().skip(1);
     let mut others = processes.map(|process| find_service(file, process.service.as_deref()?));
-    let is_unread =
-        others.all(|other| other.is_some_and(|c| unreading_program(file, &c).is_some()));
+    let is_unread = others
+        .all(|other| other.is_some_and(|c| program_that_ignores_variable(file, &c).is_some()));
     if !is_unread
         || !variables.has_properties
         || is_repeated(file, &container, &inner.config.entries)
@@ -148,7 +154,10 @@ fn is_repeated(file: &ConfigFile, container: &DescribedContainer, entries: &[Ent
 }
 
 /// The name of the program that a container starts, if it does not read `FLINK_PROPERTIES`.
-fn unreading_program(file: &ConfigFile, container: &DescribedContainer) -> Option<String> {
+fn program_that_ignores_variable(
+    file: &ConfigFile,
+    container: &DescribedContainer,
+) -> Option<String> {
     let Some(program) = &container.variables.entrypoint else {
         return dockerfile_program(file, container, &READING_TEXTS);
     };
@@ -169,9 +178,8 @@ fn unreading_program(file: &ConfigFile, container: &DescribedContainer) -> Optio
     (is_official && is_of_image).then(|| file_name(program).to_owned())
 }
 
-/// The name of the program in the Dockerfile's `ENTRYPOINT`. `None` if that command or a script
-/// that it names has one of `texts`, and if fctl cannot read such a script. The image's start
-/// script is one.
+/// The name of the program in the Dockerfile's `ENTRYPOINT`. `None` if that command, a step of the
+/// Dockerfile or a called script has one of `texts`, or if fctl cannot read such a script.
 pub(super) fn dockerfile_program(
     file: &ConfigFile,
     container: &DescribedContainer,
@@ -184,8 +192,8 @@ pub(super) fn dockerfile_program(
     let is_known = PLAIN_PROGRAMS.contains(&file_name(program))
         || is_flink_program(program)
         || host_file(container, program).is_some();
-    // A command of the Dockerfile can write the variable into a script.
-    if !is_known || image.steps.iter().any(|step| step.contains(texts[0])) {
+    // A step of the Dockerfile can write a script, or rename one.
+    if !is_known || image.steps.iter().any(|step| contains_any(step, texts)) {
         return None;
     }
 
@@ -194,7 +202,7 @@ pub(super) fn dockerfile_program(
     let mut unread = vec![format!("{entrypoint} {default_command} {command}")];
     let mut scripts = HashSet::new();
     while let Some(text) = unread.pop() {
-        if texts.iter().any(|wanted| text.contains(wanted)) {
+        if contains_any(&text, texts) {
             return None;
         }
         for path in called_scripts(container, &text)? {
@@ -215,7 +223,7 @@ fn called_scripts(container: &DescribedContainer, text: &str) -> Option<Vec<Path
     let lines = text
         .lines()
         .filter(|line| !line.trim_start().starts_with('#'));
-    let names: HashSet<&str> = lines.flat_map(words).collect();
+    let names: BTreeSet<&str> = lines.flat_map(words).collect();
     if names.len() > 2_000 {
         return None;
     }
@@ -224,6 +232,9 @@ fn called_scripts(container: &DescribedContainer, text: &str) -> Option<Vec<Path
     for name in names {
         let ending = file_name(name).rsplit_once('.').map(|(_, ending)| ending);
         let is_script = ending.is_some_and(|ending| ["bash", "py", "sh"].contains(&ending));
+        if ending.is_some_and(|ending| SETTINGS.contains(&ending)) {
+            return None;
+        }
         if !is_script && ending.is_some() {
             continue;
         }
@@ -277,8 +288,4 @@ fn is_flink_program(path: &str) -> bool {
 fn words(text: &str) -> impl Iterator<Item = &str> {
     let is_separator = |c: char| c.is_whitespace() || "[](),\"'`;&|=\\".contains(c);
     text.split(is_separator).filter(|word| !word.is_empty())
-}
-
-fn file_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or(path)
 }

@@ -4,6 +4,7 @@ use super::containers::{
     DescribedContainer, ImageOrigin, MEANT_NAMES, around, config_names, read_text,
 };
 use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker, ImageVersion};
+use crate::config::masters::is_loopback;
 use crate::config::{Config, Entry};
 use crate::flink::same_value::is_default;
 use crate::flink::shipped::is_supplied_by_image;
@@ -111,16 +112,26 @@ pub(super) fn unused_role(
     if job_manager.origin == ImageOrigin::StatefunMaster {
         lost_options.retain(|key| !SET_BY_STATEFUN.iter().any(|start| key.starts_with(start)));
     }
+    let is_problem =
+        is_missed(&lost_options, job_manager, config) && !is_switched_off(job_manager, name);
+    Some(role(job_manager, name, &lost_options, is_problem))
+}
+
+/// True if somebody expects the containers to have these options of the file.
+fn is_missed(lost_options: &[&str], job_manager: &DescribedContainer, config: &Config) -> bool {
+    // No other container could reach such a JobManager, so the file is for an installation on the host.
+    let bind_host = config.get("jobmanager.bind-host");
+    if bind_host.is_some_and(|entry| is_loopback(entry.text().trim())) {
+        return false;
+    }
+
     // If the compose file sets options itself, the file can be an older way to do the same. But somebody who
     // wrote about high availability expects it.
     let sets_options = !job_manager.variables.properties.is_empty();
     let loses_ha = lost_options
         .iter()
         .any(|option| option.starts_with("high-availability"));
-    let is_problem = !lost_options.is_empty()
-        && (loses_ha || !sets_options)
-        && !is_switched_off(job_manager, name);
-    Some(role(job_manager, name, &lost_options, is_problem))
+    !lost_options.is_empty() && (loses_ha || !sets_options)
 }
 
 /// True for a Dockerfile that begins with Flink's image, and lies beside the compose file of a service.
@@ -187,7 +198,7 @@ fn shows_files(container: &DescribedContainer) -> bool {
 }
 
 /// True if a directory has a chart, a kustomization or a script that can give the file to Flink.
-fn is_deployed_from(directory: &Path, name: &str) -> bool {
+pub(super) fn is_deployed_from(directory: &Path, name: &str) -> bool {
     let mut deployment_names = DEPLOYMENT_NAMES.iter();
     if deployment_names.any(|name| directory.join(name).exists()) {
         return true;
@@ -219,11 +230,12 @@ fn lost_options<'a>(
                 .iter()
                 .chain(&container.arguments);
             options.any(|(name, _)| name == key)
+                || variables.sets_slots && key == "taskmanager.numberOfTaskSlots"
         })
     };
-    let is_missed =
+    let matters =
         |entry: &&Entry| !is_supplied_by_image(entry) && !is_default(entry, &entry.key, version);
-    let entries = config.effective().filter(is_missed);
+    let entries = config.effective().filter(matters);
     let mut lost: Vec<&str> = entries
         .map(|entry| entry.key.as_str())
         .filter(|key| !is_set(key))

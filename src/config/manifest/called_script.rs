@@ -86,7 +86,7 @@ fn keeps_configuration(command: &str) -> bool {
 }
 
 /// `jobmanager.sh` for `/opt/flink/bin/jobmanager.sh`.
-pub(super) fn file_name(path: &str) -> &str {
+pub fn file_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }
 

@@ -56,8 +56,12 @@ pub struct ComposeVariables {
     pub newer_properties: Vec<(String, String)>,
     /// True if the service sets `FLINK_PROPERTIES`.
     pub has_properties: bool,
+    /// True if the variable, or lines of it, come from the environment of Docker Compose.
+    pub hides_properties: bool,
     /// `JOB_MANAGER_RPC_ADDRESS`
     pub job_manager_address: Option<String>,
+    /// True if `TASK_MANAGER_NUMBER_OF_TASK_SLOTS` is set.
+    pub sets_slots: bool,
     /// `FLINK_CONF_DIR`
     pub config_directory: Option<String>,
     /// The program with which the service replaces the start script.
@@ -83,7 +87,16 @@ impl ComposeVariables {
             properties: options(&legacy::read(text)),
             newer_properties: options(&properties::read(text)),
             has_properties: !text.trim().is_empty(),
+            hides_properties: text.lines().any(|line| line.trim_start().starts_with('$'))
+                || text.is_empty()
+                    && setup
+                        .variables
+                        .iter()
+                        .any(|variable| variable.name == PROPERTIES),
             job_manager_address: value_of("JOB_MANAGER_RPC_ADDRESS"),
+            sets_slots: setup
+                .value_of("TASK_MANAGER_NUMBER_OF_TASK_SLOTS")
+                .is_some(),
             config_directory: value_of("FLINK_CONF_DIR"),
             entrypoint: setup.entrypoint.first().map(|word| word.text.clone()),
             command: first_words(command.map(|word| word.text.as_str())),

@@ -3,6 +3,7 @@
 use super::configured_container::ConfiguredContainer;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::FlinkContainer;
+use super::image::known_text;
 use crate::config::source::Span;
 
 /// The options with directories that both processes use.
@@ -49,6 +50,9 @@ pub(super) fn unshared_directory(containers: &[ConfiguredContainer<'_>]) -> Opti
 /// The directory of an option, if it has the scheme `file:`.
 pub(super) fn local_path(configured: ConfiguredContainer<'_>, option: &str) -> Option<String> {
     let value = configured.option(option)?;
+    // Docker Compose replaces `${NAME:-default}`.
+    let with_defaults = known_text(&value).filter(|_| configured.container.is_service());
+    let value = with_defaults.unwrap_or(value);
     let path = value.strip_prefix("file:")?.trim_start_matches('/');
     (!path.is_empty() && !path.contains('$')).then(|| format!("/{}", path.trim_end_matches('/')))
 }

@@ -144,6 +144,8 @@ pub enum FaultKind {
     PodAddressWithoutHa { file: String },
     /// The Dockerfile in `context` writes into `flink-conf.yaml`, and its image has Flink 2.
     OldFileInImage { context: String },
+    /// A service mounts `source` as Flink's configuration file, and the host does not have it.
+    MissingConfigFile { source: String },
     /// A compose file starts a JobManager, but no TaskManager.
     NoTaskManager,
 }

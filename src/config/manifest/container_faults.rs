@@ -116,6 +116,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     faults.extend(unshared_directory(&all));
     faults.extend(containers.port_faults.iter().cloned());
     faults.extend(containers.all.iter().filter_map(missing_context));
+    faults.extend(containers.all.iter().filter_map(missing_config_file));
     faults.extend(no_task_manager(containers));
     // Of the services with one image, the one that builds it has the fault.
     let builders = containers
@@ -149,6 +150,18 @@ fn missing_context(container: &FlinkContainer) -> Option<ContainerFault> {
         FaultKind::RefusedFile(refusal),
         context.span,
     ))
+}
+
+/// The file beside the compose file that a process gets as its configuration. The caller checks whether it
+/// exists.
+fn missing_config_file(container: &FlinkContainer) -> Option<ContainerFault> {
+    let file_name = container.process.as_ref()?.only_mounted_file()?;
+    let volume = container.volume_at(&format!("/opt/flink/conf/{file_name}"))?;
+    let source = volume.source.clone().filter(|_| container.is_service())?;
+
+    let is_beside = source.starts_with('.') && !source.contains('$');
+    let kind = FaultKind::MissingConfigFile { source };
+    is_beside.then(|| ContainerFault::new(kind, container.start_place()))
 }
 
 /// A service that builds the image of a process. The caller checks its Dockerfile.

@@ -3,6 +3,7 @@
 use super::called_script::file_name;
 use super::flink_container::is_run_as_flink;
 use super::process::ImageMaker;
+use super::template::contains_any;
 use super::workload::image_maker;
 use crate::config::dockerfile::{BuiltImage, GivenFile};
 
@@ -12,7 +13,7 @@ const CONFIG_WORDS: [&str; 8] = [
     " conf",
     "./conf/",
     "flink-conf",
-    "config.yaml",
+    ".yaml",
     "flink_conf",
     "flink_properties",
     "job_manager",
@@ -133,10 +134,6 @@ impl<'a> DerivedImage<'a> {
         let steps = self.image.steps.iter().cloned();
         steps.chain(copies).map(|text| text.to_lowercase())
     }
-}
-
-fn contains_any(text: &str, words: &[&str]) -> bool {
-    words.iter().any(|word| text.contains(word))
 }
 
 /// True for a command about Flink's `lib` that brings only known jars, or none.

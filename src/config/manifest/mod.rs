@@ -68,6 +68,7 @@ mod workload;
 
 pub use allowed_words::RefusedWord;
 pub use arguments::{Property, PropertyFault, Role};
+pub use called_script::file_name;
 pub use chart_template::{chart_image, has_templated_file, known_options, may_add_plugins};
 pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services};
 pub use container_fault::{
@@ -98,3 +99,4 @@ pub use unwritable_directory::{LOCAL_DIRECTORIES, first_local_directory, is_host
 
 #[cfg(test)]
 mod tests;
+pub use template::contains_any;

@@ -137,6 +137,8 @@ impl AccessRules {
         if self.has_unread_grants
             || self.item_count > MOST_ITEMS
             || !self.accounts.contains(account)
+            // Such a project has its bindings somewhere else.
+            || self.bindings.is_empty()
         {
             return None;
         }

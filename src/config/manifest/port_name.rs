@@ -12,8 +12,11 @@ pub(super) fn refused_port_name(container: Part<'_>) -> Option<ContainerFault> {
         .filter(|name| !name.is_null())
         .filter_map(PlacedText::of);
     // Another program replaces a placeholder.
-    let is_literal =
-        |name: &PlacedText| !name.text.is_empty() && !name.text.contains(['$', '{', '<', '%']);
+    let is_literal = |name: &PlacedText| {
+        !name.text.is_empty()
+            && !name.text.contains(['$', '{', '<', '%', '@'])
+            && !name.text.starts_with("__")
+    };
     let names: Vec<PlacedText> = names.filter(is_literal).collect();
 
     names.iter().enumerate().find_map(|(index, name)| {

@@ -37,7 +37,7 @@ pub(super) fn has_template_braces(text: &str) -> bool {
     places.any(|(at, _)| !text[..at].ends_with('$'))
 }
 
-pub(super) fn contains_any(text: &str, words: &[&str]) -> bool {
+pub fn contains_any(text: &str, words: &[&str]) -> bool {
     words.iter().any(|word| text.contains(word))
 }
 

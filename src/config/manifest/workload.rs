@@ -506,10 +506,12 @@ pub(super) fn read_variables(part: Option<Part<'_>>) -> Vec<Variable<'_>> {
         })
     });
     let items = part.items().take(MOST_ITEMS).filter_map(|item| {
-        if let Some((name, value)) = item.text().and_then(|text| text.split_once('=')) {
+        if let Some(text) = item.text() {
+            // Without `=`, the value comes from the environment of Docker Compose.
+            let assignment = text.split_once('=');
             return Some(Variable {
-                name,
-                value: Some(value),
+                name: assignment.map_or(text, |(name, _)| name),
+                value: assignment.map(|(_, value)| value),
                 node: item.id(),
                 place: item.span(),
                 is_pod_address: false,

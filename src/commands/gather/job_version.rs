@@ -1,0 +1,48 @@
+//! Finds the Flink version for which the build file of a project compiles its jobs.
+
+use super::containers::{around, read_text};
+use crate::flink::Version;
+use crate::flink::target::FactSource;
+use crate::flink::version::{ALL, NamedVersion};
+use crate::io::Bounds;
+use std::path::Path;
+
+/// What stands before the version in the files of Maven, Gradle and sbt.
+const BEGINNINGS: [&str; 4] = [
+    "<flink.version>",
+    "flinkVersion",
+    "org.apache.flink:flink-java:",
+    "org.apache.flink:flink-core:",
+];
+
+/// The version in the nearest build file above a configuration, if it is older than those that fctl knows.
+///
+/// A cluster can be newer than its jobs, so this is no way to find its exact version. But it shows that the
+/// errors of today's versions may be none for this file. `path` is a path without links.
+pub(super) fn old_job_version(path: &Path, bounds: &Bounds) -> Option<(Version, FactSource)> {
+    let levels = around(path.parent()?, bounds);
+    let mut build_files = levels
+        .iter()
+        .filter_map(|level| level.build_file.as_deref());
+    let (version, build_file) =
+        build_files.find_map(|file| Some((named_version(&read_text(file)?)?, file)))?;
+
+    let name = build_file.file_name()?.to_string_lossy().into_owned();
+    let is_old = version < ALL[0].into();
+    version
+        .checked_version(FactSource::Detected(name))
+        .filter(|_| is_old)
+}
+
+fn named_version(text: &str) -> Option<NamedVersion> {
+    let mut rests = BEGINNINGS
+        .iter()
+        .flat_map(|beginning| text.split(beginning).skip(1));
+    rests.find_map(|rest| {
+        let rest = rest.trim_start_matches([' ', '=', '"', '\'']);
+        NamedVersion::read(
+            rest.split(|c: char| !c.is_ascii_digit() && c != '.')
+                .next()?,
+        )
+    })
+}
