@@ -5,6 +5,7 @@ use super::ky001_similar_keys::{WRITTEN_BY_IMAGES, costs_jobs, report_similar_ke
 use super::{Check, Findings, Rule, Subject};
 use crate::config::{Entry, value};
 use crate::flink::catalogue::{self, KeyMeaning, SimilarKey, Type};
+use crate::flink::ha::HaMode;
 use crate::flink::{Version, options};
 use crate::report::Severity;
 use crate::words::counted;
@@ -25,7 +26,8 @@ Keys without a prefix of Flink are not reported if no option has a similar name,
 a prefix of Flink but without a similar option are reported together, in one finding. It is info if none of them looks
 like an option of high availability or restarts, because a plug-in or a fork of Flink may read them. Invented options
 with flags for the JVM, such as `taskmanager.jvm-options`, are a warning.
-`query.server.port` is not reported, because Flink's own Docker images write it.
+`query.server.port` is not reported, because Flink's own Docker images write it. Neither are keys below
+`high-availability`, if a class of another project provides it.
 
 It is info, too, if nothing is lost: the right option has the same value, or the value is what Flink does anyway. On
 Kubernetes, the same holds for a misspelled `taskmanager.data.port`: pods also reach each other at a random port.
@@ -105,8 +107,15 @@ fn fitting_key(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey) -> Opt
 
 /// The entries whose keys no Flink version knows.
 fn unknown_entries<'a>(subject: &Subject<'a>) -> Vec<&'a Entry> {
+    // Somebody's own class for high availability reads options of its own.
+    let ha = &subject.settings.ha;
+    let is_own_class = |text: &str| text.contains('.') && !text.starts_with("org.apache.flink.");
+    let has_own_factory =
+        ha.mode.value == HaMode::FactoryClass && ha.mode_text.as_deref().is_some_and(is_own_class);
+
     let is_unknown = |entry: &&Entry| {
         entry.key != WRITTEN_BY_IMAGES
+            && !(has_own_factory && entry.key.starts_with("high-availability."))
             && catalogue::meaning_of_key(&entry.key, subject.version()) == KeyMeaning::Unknown
     };
     plain(subject).filter(is_unknown).collect()

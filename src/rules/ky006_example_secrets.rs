@@ -50,6 +50,7 @@ pub(super) fn is_example_text(text: &str) -> bool {
         .any(|word| INSTRUCTIONS.contains(word) || is_x(word));
     let is_name = words.len() > 1 && words.ends_with(&["key"]) || words.ends_with(&["token"]);
     has_instruction
+        || lower.contains("xxxxx")
         || words.starts_with(&["change", "me"])
         || is_name && words.iter().all(|word| NAMES.contains(word))
 }
@@ -164,6 +165,7 @@ mod tests {
             "change-me",
             "REPLACE_ME",
             "xxxx-xxxx",
+            "xxxxxxword",
             "minio-secret-key",
             "put your key here",
         ] {

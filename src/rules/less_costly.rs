@@ -118,14 +118,11 @@ fn has_local_zookeeper(subject: &Subject<'_>) -> bool {
     is_local && !servers.is_empty() && !may_be_elsewhere
 }
 
-/// False for a directory to which Flink only writes when somebody asks for a savepoint, or turns on
-/// checkpoints in a job that fctl does not see.
+/// False for a directory for checkpoints or savepoints, if no job is known to keep state.
 fn is_written(subject: &Subject<'_>, finding: &Diagnostic) -> bool {
     let key = finding.key.as_deref().unwrap_or("");
-    if options::SAVEPOINTS.contains(&key) {
-        return false;
-    }
-    !options::CHECKPOINTS.contains(&key)
+    let is_for_state = options::CHECKPOINTS.contains(&key) || options::SAVEPOINTS.contains(&key);
+    !is_for_state
         || subject.settings.checkpointing.is_on
         || subject.target.started.has_checkpointing_job
 }

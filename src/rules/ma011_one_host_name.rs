@@ -16,7 +16,7 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 Whether `taskmanager.host` or `taskmanager.bind-host` is the name of one host, although the configuration is for several
 TaskManagers: `workers` beside the file names two hosts or more, or the manifest starts more than one replica. MA001
-reports `localhost`.
+reports `localhost`. If the name is one of those in `workers`, it is only a warning: each host can have its own file.
 
 In a compose file with high availability, the same address for several JobManagers is a warning.
 
@@ -42,6 +42,22 @@ All.",
     check: Check::Config(check),
 };
 
+/// Each option, what its value is, what happens with one value for all TaskManagers, and what to do.
+const OPTIONS: [(&str, &str, &str, &str); 2] = [
+    (
+        "taskmanager.host",
+        "name",
+        "the JobManager reaches only one of them",
+        "remove it: each TaskManager then finds its own address",
+    ),
+    (
+        "taskmanager.bind-host",
+        "address",
+        "on other hosts, the TaskManager does not start",
+        "set it to 0.0.0.0",
+    ),
+];
+
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_job_managers(subject, findings);
 
@@ -49,21 +65,23 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
 
-    if let Some(entry) = one_host(subject, "taskmanager.host") {
-        let message = format!(
-            "`taskmanager.host` is one name for {task_managers}: the JobManager reaches only one of them"
-        );
-        findings
-            .value(Severity::Error, entry, message)
-            .help("remove it: each TaskManager then finds its own address");
-    }
-    if let Some(entry) = one_host(subject, "taskmanager.bind-host") {
-        let message = format!(
-            "`taskmanager.bind-host` is one address for {task_managers}: on other hosts, the TaskManager does not start"
-        );
-        findings
-            .value(Severity::Error, entry, message)
-            .help("set it to 0.0.0.0");
+    for (key, value_kind, effect, help) in OPTIONS {
+        let Some(entry) = one_host(subject, key) else {
+            continue;
+        };
+        // People copy the file to each worker, and write its name into the copy.
+        let workers = subject.target.neighbours.worker_hosts();
+        let (severity, condition) = if workers.contains(&entry.text().trim()) {
+            (
+                Severity::Warning,
+                "unless each of them has a file of its own, ",
+            )
+        } else {
+            (Severity::Error, "")
+        };
+        let message =
+            format!("`{key}` is one {value_kind} for {task_managers}: {condition}{effect}");
+        findings.value(severity, entry, message).help(help);
     }
 }
 

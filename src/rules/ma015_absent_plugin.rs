@@ -12,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 The jars in the variable `ENABLE_BUILT_IN_PLUGINS` of containers with an image of the Flink project. The name of each jar
-ends with the Flink version, patch release included.
+ends with the Flink version, patch release included. `flink:latest` has no jar of Flink 1.
 
 ## Why it matters
 The start script of the image prints `Plugin ... does not exist. Exiting.`, and no process of Flink starts.

@@ -223,3 +223,42 @@ fn unread_properties_are_one_finding_and_hide_no_other() {
     assert_eq!(count("XF006", &file, "", &[]), 1);
     assert_eq!(count("XF009", &file, "", &[]), 1);
 }
+
+#[test]
+fn the_last_command_of_a_shell_must_keep_running() {
+    for (line, expected) in [
+        ("cp /jars/* lib || true && jobmanager", 1),
+        ("sleep 5; bin/sql-gateway.sh start", 1),
+        ("bin/start-cluster.sh", 1),
+        ("bin/start-cluster.sh && tail -f log/*", 0),
+        ("bin/start-cluster.sh && flink run job.jar", 0),
+        ("sleep 5 && /docker-entrypoint.sh jobmanager", 0),
+        ("echo jobmanager", 0),
+    ] {
+        let file = format!("services:\n  boss: {{{OFFICIAL}, command: [bash, -c, '{line}']}}\n");
+        assert_eq!(count("MA017", &file, "", &[]), expected, "{line}");
+    }
+}
+
+#[test]
+fn a_missing_directory_over_lib_hides_the_jars_too() {
+    let fields = [OFFICIAL, ADDRESS, "volumes: ['./jars:/opt/flink/lib']"];
+    let file = cluster(&fields, &fields);
+    let repository = (".git/HEAD", "");
+    assert_eq!(count("MA017", &file, "", &[repository]), 1);
+    assert_eq!(
+        count("MA017", &file, "", &[repository, (".gitignore", "jars/")]),
+        0
+    );
+}
+
+#[test]
+fn the_latest_image_has_no_plugin_of_flink_1() {
+    for (version, expected) in [("1.17.2", 1), ("2.3.0", 0)] {
+        let variable =
+            format!("environment: {{ENABLE_BUILT_IN_PLUGINS: flink-s3-fs-presto-{version}.jar}}");
+        let file =
+            format!("services:\n  boss: {{image: flink, command: jobmanager, {variable}}}\n");
+        assert_eq!(count("MA015", &file, "", &[]), expected, "{version}");
+    }
+}

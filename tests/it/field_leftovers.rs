@@ -431,3 +431,37 @@ fn the_default_of_a_variable_can_be_on_a_volume_of_root() {
     );
     assert_eq!(severities("CP011", &[("compose.yaml", &text)]), ["warning"]);
 }
+
+#[test]
+fn savepoints_on_the_disk_of_a_container_matter_for_a_job_with_state() {
+    let text = compose("environment: {FLINK_PROPERTIES: 'state.savepoints.dir: file:///tmp/s'}");
+    let with_code = |code: &str| severities("HA007", &[("compose.yaml", &text), ("job.py", code)]);
+    assert_eq!(with_code("env.enable_checkpointing(5000)\n"), ["warning"]);
+    assert_eq!(with_code("env.execute()\n"), ["info"]);
+}
+
+#[test]
+fn the_client_of_flink_ignores_the_variable_whatever_job_it_runs() {
+    let text =
+        "services:\n  job:\n    build: .\n    environment: {FLINK_PROPERTIES: 'rest.port: 9000'}\n";
+    let dockerfile = "FROM flink:1.20\nENTRYPOINT [\"flink\", \"run\", \"--python\", \"job.py\"]\n";
+    assert_eq!(
+        severities(
+            "XF006",
+            &[("compose.yaml", text), ("Dockerfile", dockerfile)]
+        ),
+        ["warning"]
+    );
+}
+
+#[test]
+fn a_class_for_high_availability_can_have_its_own_options() {
+    let with_mode = |mode: &str| {
+        of_file(
+            "KY001",
+            &format!("high-availability: {mode}\nhigh-availability.etcd.hosts: a\n"),
+        )
+    };
+    assert_eq!(with_mode("com.harbour.EtcdFactory"), NONE);
+    assert_eq!(with_mode("zookeeper"), ["error"]);
+}

@@ -99,8 +99,8 @@ fn forget_plugins(inner: &mut EmbeddedConfig) {
     }
 }
 
-/// True if a directory beside a compose file has some jars, and nothing suggests that it gets
-/// Flink's own.
+/// True if a directory beside a compose file has some jars or does not exist, and nothing suggests
+/// that it gets Flink's own jars.
 fn lacks_flink_jars(path: &Path, directory: &str, bounds: &Bounds) -> bool {
     /// Beginnings of the jars in the image's `lib`. With one of them, the directory is a copy of
     /// `lib`, and `flink-dist` can be missing only because it is too large for the repository.
@@ -115,11 +115,9 @@ fn lacks_flink_jars(path: &Path, directory: &str, bounds: &Bounds) -> bool {
 
     let real_path = path.with_file_name(directory).canonicalize().ok();
     let real_path = real_path.filter(|real_path| bounds.contain_real_path(real_path));
-    let Some(entries) = real_path.and_then(|real_path| std::fs::read_dir(real_path).ok()) else {
-        return false;
-    };
+    let entries = real_path.and_then(|real_path| std::fs::read_dir(real_path).ok());
     let mut has_jar = false;
-    for entry in entries.flatten() {
+    for entry in entries.into_iter().flatten().flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         let is_file = entry.file_type().is_ok_and(|kind| kind.is_file());
         if !is_file || name == ".gitignore" || OWN_JARS.iter().any(|jar| name.starts_with(jar)) {
@@ -139,7 +137,7 @@ fn lacks_flink_jars(path: &Path, directory: &str, bounds: &Bounds) -> bool {
         let words = ["flink-dist", "docker cp", "-bin-scala"];
         words.iter().any(|word| text.contains(word))
     };
-    has_jar
+    (has_jar || is_never_created(path, directory.trim_end_matches('/'), bounds))
         && !any_file_around(path, bounds, is_ignore_file, ignores_jars)
         && !any_file_around(path, bounds, is_script, copies_jars)
 }

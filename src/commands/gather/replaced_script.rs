@@ -189,9 +189,13 @@ pub(super) fn dockerfile_program(
     DerivedImage::of(image)?;
     let entrypoint = image.entrypoint.as_deref()?;
     let program = words(entrypoint).next()?;
-    let is_known = PLAIN_PROGRAMS.contains(&file_name(program))
-        || is_flink_program(program)
-        || host_file(container, program).is_some();
+    let is_of_host = host_file(container, program).is_some();
+    // Whatever its arguments name, such a program does not call the start script.
+    if is_flink_program(program) && !is_of_host {
+        return Some(file_name(program).to_owned());
+    }
+
+    let is_known = is_of_host || PLAIN_PROGRAMS.contains(&file_name(program));
     // A step of the Dockerfile can write a script, or rename one.
     if !is_known || image.steps.iter().any(|step| contains_any(step, texts)) {
         return None;

@@ -2,6 +2,7 @@
 //! that call the start script from a shell.
 
 use super::placed_text::PlacedText;
+use super::template::contains_any;
 
 /// The scripts, each with the word for which the image's start script calls it.
 const SCRIPTS: [(&str, &str); 3] = [
@@ -69,6 +70,38 @@ pub(super) fn arguments_after_preparation(command: &[PlacedText]) -> Option<Vec<
     let (script, arguments) = words.split_first()?;
     let is_start_script = script.text == "/docker-entrypoint.sh";
     is_start_script.then(|| arguments.to_vec())
+}
+
+/// The words of the last command of `bash -c LINE`. `None` for another command, and if the line can keep
+/// the shell running or define a function.
+pub(super) fn last_shell_command<'a>(command: &[&'a str]) -> Option<Vec<&'a str>> {
+    const LASTING_WORDS: [&str; 8] = [
+        "()",
+        "alias ",
+        "docker-entrypoint",
+        "foreground",
+        "infinity",
+        "tail ",
+        "wait",
+        "while ",
+    ];
+
+    let [shell, flag, line] = command else {
+        return None;
+    };
+    if !is_shell(shell)
+        || !["-c", "-ec", "-lc"].contains(flag)
+        || contains_any(line, &LASTING_WORDS)
+    {
+        return None;
+    }
+
+    let lines = line.split([';', '\n']).flat_map(|part| part.split("&&"));
+    let last = lines.filter(|part| !part.trim().is_empty()).last()?;
+    // After a backslash or `<<`, the last line can be an argument or a text.
+    let is_simple = !last.contains(['&', '|']) && !line.contains(['\\', '<']);
+    let words = last.split_whitespace().skip_while(|word| *word == "exec");
+    is_simple.then(|| words.collect())
 }
 
 /// True for a simple command of a known program that names none of Flink's files and scripts.

@@ -1,6 +1,6 @@
 //! What the command of a container means to the images of Flink.
 
-use super::called_script::file_name;
+use super::called_script::{file_name, last_shell_command};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::FlinkContainer;
 use super::placed_text::PlacedText;
@@ -48,9 +48,13 @@ pub(super) fn start_fault(
         let is_complete = shows_commands || !container.is_service();
         missing_command(container).filter(|_| is_complete)
     } else {
+        let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
+        let in_shell = last_shell_command(&texts);
+        let last_command = in_shell.as_deref();
         unknown_program(container)
             .or_else(|| misspelt_role(container))
-            .or_else(|| ended_command(&words))
+            .or_else(|| role_in_shell(last_command?))
+            .or_else(|| ended_command(last_command.unwrap_or(&texts)))
             .or_else(|| action_as_address(&words))
             .or_else(|| skipped_variable(container))
     };
@@ -114,10 +118,18 @@ fn misspelt_role(container: &FlinkContainer) -> Option<FaultKind> {
     })
 }
 
+/// A shell has no program `jobmanager`. Only the start script knows this word.
+fn role_in_shell(command: &[&str]) -> Option<FaultKind> {
+    let role = command.first().filter(|word| ROLES.contains(word))?;
+    Some(FaultKind::NothingRuns {
+        command: (*role).to_owned(),
+        help: format!("write `/docker-entrypoint.sh {role}`"),
+    })
+}
+
 /// Commands that end as soon as they have started a process in the background.
-fn ended_command(words: &[&PlacedText]) -> Option<FaultKind> {
-    let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
-    let after_entrypoint = match texts.as_slice() {
+fn ended_command(texts: &[&str]) -> Option<FaultKind> {
+    let after_entrypoint = match texts {
         [first, rest @ ..] if first.ends_with("docker-entrypoint.sh") => rest,
         all => all,
     };

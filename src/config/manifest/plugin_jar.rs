@@ -40,7 +40,12 @@ pub(super) fn absent_plugins(container: &FlinkContainer) -> Vec<ContainerFault> 
     let plugins = jars.filter(|jar| jar.starts_with("flink-") && !jar.contains(['$', '{']));
     let mut groups: Vec<(Vec<&str>, Vec<AbsentJar>)> = Vec::new();
     for jar in plugins.take(20) {
-        let Some(absent) = find_absent(jar, &version.release, &version.image) else {
+        let absent = if version.is_latest() {
+            find_outdated(jar)
+        } else {
+            find_absent(jar, &version.release, &version.image)
+        };
+        let Some(absent) = absent else {
             continue;
         };
         let has_same_cause = |(_, group): &&mut (Vec<&str>, Vec<AbsentJar>)| {
@@ -75,6 +80,16 @@ fn help_text(group: &[AbsentJar]) -> String {
         Some(image) => format!("use the image `{image}`, and write `{names}`"),
         None => format!("write `{names}`"),
     }
+}
+
+/// A jar of Flink 1, which the latest image does not have.
+fn find_outdated(jar: &str) -> Option<AbsentJar> {
+    let release = split_version(jar).1?;
+    (release.starts_with("1.") && patch(release).is_some()).then(|| AbsentJar {
+        reason: PluginFault::OtherVersion,
+        image: Some(format!("flink:{release}")),
+        name: None,
+    })
 }
 
 /// `None` if the image has the jar.
