@@ -12,6 +12,7 @@ mod many_jobs;
 mod next_leader;
 mod operator;
 mod pair;
+mod permissions;
 mod pod_proxy;
 mod recorded;
 mod switchover;
