@@ -23,7 +23,8 @@ A Service with `clusterIP: None` needs no ports.
 
 The Services are those in the same file, in the files of the same directory, and in the resources of its
 `kustomization.yaml`. The rule is silent if no JobManager is among them, or if a template or a name prefix can change
-them.
+them. In a Helm chart with a `flink-conf.yaml` in a ConfigMap, the ports of the Service are checked with the chart's
+default values.
 
 ## Why it matters
 The name of a Deployment is not the name of a host. The TaskManagers do not find the JobManager, and exit after five

@@ -19,6 +19,8 @@ The `livenessProbe`, `startupProbe` and `readinessProbe` of containers with Flin
   random, too.
 - A port for metrics, such as 9249, needs a metrics reporter.
 
+In the templates of a Helm chart, only port 6122 is checked, with the chart's default values.
+
 ## Why it matters
 Kubernetes kills a container whose `livenessProbe` or `startupProbe` fails, with all tasks that it runs. With a failing
 `readinessProbe`, the pod never becomes ready: Services leave it out, and an update of the Deployment does not finish.

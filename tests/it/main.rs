@@ -8,6 +8,7 @@ mod broken_lines;
 mod catalogue;
 mod changes;
 mod chart_objects;
+mod chart_ports;
 mod chart_templates;
 mod circumstances;
 mod clean;

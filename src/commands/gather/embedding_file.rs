@@ -87,6 +87,9 @@ fn load(
     {
         manifest.add_known_options(inner);
     }
+    if options.uses_readers {
+        chart::add_port_faults(text, &content, &mut manifest);
+    }
 
     let chart = chart::LocalChart::beside_values(text, &manifest);
     if let Some(chart) = &chart {

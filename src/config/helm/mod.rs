@@ -5,6 +5,7 @@
 
 pub mod chart;
 pub mod chart_pods;
+pub mod chart_sketch;
 pub mod helmfile;
 pub mod template_lines;
 pub mod template_outline;

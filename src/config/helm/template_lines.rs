@@ -45,7 +45,7 @@ pub fn template_lines<'a>(text: &'a str, values: Option<Part<'_>>) -> Vec<Templa
         if !is_only_control && !is_off {
             let is_known = was_on == Some(true) && control_count == 0;
             let rendered = is_known
-                .then(|| render(written, &actions, values))
+                .then(|| render_with(written, values, |_| None))
                 .flatten();
             lines.push(TemplateLine {
                 start,
@@ -156,7 +156,14 @@ fn look_up<'a>(expression: &str, values: Option<Part<'a>>) -> Option<Part<'a>> {
     values.filter(|_| is_path && !is_sensitive(path))?.at(&keys)
 }
 
-fn render(written: &str, actions: &[&str], values: Option<Part<'_>>) -> Option<String> {
+/// What Helm makes of a line. `unknown_text` gets each action whose text is not known, without its
+/// braces, and can return a text for it.
+pub fn render_with(
+    written: &str,
+    values: Option<Part<'_>>,
+    mut unknown_text: impl FnMut(&str) -> Option<String>,
+) -> Option<String> {
+    let (_, actions) = read_line(written);
     let mut rendered = String::new();
     let mut rest = written;
     for action in actions {
@@ -166,7 +173,8 @@ fn render(written: &str, actions: &[&str], values: Option<Part<'_>>) -> Option<S
             return None;
         }
         rendered.push_str(before);
-        rendered.push_str(&action_text(inner_text(action), values)?);
+        let action = inner_text(action);
+        rendered.push_str(&action_text(action, values).or_else(|| unknown_text(action))?);
         rest = after;
     }
     Some(rendered + rest)

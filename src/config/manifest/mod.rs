@@ -8,6 +8,7 @@ mod alternatives;
 mod applied_spec;
 mod arguments;
 mod called_script;
+mod chart_ports;
 mod chart_template;
 mod closed_port;
 mod collector;
@@ -69,6 +70,7 @@ mod workload;
 pub use allowed_words::RefusedWord;
 pub use arguments::{Property, PropertyFault, Role};
 pub use called_script::file_name;
+pub use chart_ports::add_port_faults;
 pub use chart_template::{chart_image, has_templated_file, known_options, may_add_plugins};
 pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services};
 pub use container_fault::{

@@ -1,0 +1,133 @@
+//! The ports of a chart whose ConfigMap, pods and Service are in different templates.
+
+use crate::field_samples::severities;
+
+const CONFIG_MAP: &str = r#"apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "heron.name" . }}-config
+  labels:
+    {{- include "heron.labels" . | nindent 4 }}
+data:
+  flink-conf.yaml: |
+    jobmanager.rpc.address: {{ include "heron.name" . }}-leader
+    jobmanager.rpc.port: {{ .Values.port }}
+    parallelism.default: {{ mul 2 3 }}
+    # more options
+"#;
+
+const PODS: &str = r#"apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ include "heron.name" . }}-ROLE
+spec:
+  template:
+    metadata:
+      labels:
+        {{- include "heron.labels" . | nindent 8 }}
+    spec:
+      containers:
+        - resources:
+            {{- toYaml .Values.resources | nindent 12 }}
+          name: flink
+          image: "flink:{{ .Chart.AppVersion }}"
+          args:
+            - ROLE
+            # more arguments
+          livenessProbe:
+            tcpSocket:
+              port: PORT
+          volumeMounts:
+            - name: config
+              mountPath: /opt/flink/conf
+      volumes:
+        - name: config
+          configMap:
+            name: {{ include "heron.name" . }}-config
+      {{- with .Values.tolerations }}
+      tolerations:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+"#;
+
+const SERVICE: &str = r#"apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "heron.name" . }}-leader
+spec:
+  type: ClusterIP
+  selector:
+    {{- include "heron.selector" . | nindent 4 }}
+  ports:
+    - port: {{ .Values.port }}
+    # more ports
+"#;
+
+/// The severities of a rule's findings after `from` was replaced in each template.
+fn of_chart(rule: &str, from: &str, to: &str) -> String {
+    let pods = |role: &str, port: &str| PODS.replace("ROLE", role).replace("PORT", port);
+    let [config_map, job_manager, task_manager, service] = [
+        CONFIG_MAP,
+        &pods("jobmanager", "6123"),
+        &pods("taskmanager", "6122"),
+        SERVICE,
+    ]
+    .map(|template| template.replace(from, to));
+
+    let files = [
+        ("heron/Chart.yaml", "name: heron\n"),
+        ("heron/values.yaml", "port: 6123\n"),
+        ("heron/templates/config.yaml", &config_map),
+        ("heron/templates/jobmanager.yaml", &job_manager),
+        ("heron/templates/taskmanager.yaml", &task_manager),
+        ("heron/templates/service.yaml", &service),
+    ];
+    severities(rule, &files).join(",")
+}
+
+const OPTIONS: &str = "# more options";
+const INSERTED: &str = "{{- toYaml .Values.more | nindent 4 }}";
+
+#[test]
+fn the_service_of_a_chart_needs_the_ports_of_its_config_map() {
+    let maybe_ha = "{{- if eq 1 2 }}\n    high-availability: zookeeper\n    {{- end }}";
+    let port_argument = "- jobmanager\n            - -Dblob.server.port=6124";
+    for (from, to, expected) in [
+        (OPTIONS, "", "warning"),
+        (OPTIONS, "blob.server.port: 6124", "warning"),
+        ("- port: {{ .Values.port }}", "- port: 8081", "error"),
+        (OPTIONS, "blob.server.port: {{ add 1 2 }}", ""),
+        (OPTIONS, INSERTED, ""),
+        (OPTIONS, maybe_ha, ""),
+        ("# more ports", INSERTED, ""),
+        ("# more ports", "- port: {{ add 1 2 }}", ""),
+        ("# more arguments", "- {{ .Values.argument }}", ""),
+        ("- jobmanager", port_argument, ""),
+        ("type: ClusterIP", "clusterIP: None", ""),
+        ("type: ClusterIP", "clusterIP: {{ .Values.address }}", ""),
+        ("address: {{ include", "address: {{ other", ""),
+        ("include \"heron.name\" .", "$name", ""),
+        ("\"flink:", "\"{{ .Values.image }}:", ""),
+    ] {
+        assert_eq!(of_chart("MA018", from, to), expected, "{to}");
+    }
+}
+
+#[test]
+fn a_probe_of_a_chart_needs_the_port_of_the_task_manager() {
+    for (from, to, expected) in [
+        (OPTIONS, "", "error"),
+        (OPTIONS, "taskmanager.rpc.port: 6122", ""),
+        (OPTIONS, "taskmanager.rpc.port: {{ add 1 2 }}", ""),
+        (OPTIONS, "taskmanager.data.port: {{ add 1 2 }}", ""),
+        (OPTIONS, INSERTED, ""),
+        ("# more arguments", "- {{ .Values.argument }}", ""),
+        (
+            "            name: {{ include",
+            "            name: {{ other",
+            "",
+        ),
+    ] {
+        assert_eq!(of_chart("MA019", from, to), expected, "{to}");
+    }
+}
