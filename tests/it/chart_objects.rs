@@ -174,3 +174,12 @@ fn nothing_is_claimed_about_an_unknown_value() {
         assert_eq!(found, "", "{more}");
     }
 }
+
+#[test]
+fn a_value_that_helm_prints_in_another_way_is_unknown() {
+    let template = DEPLOYMENT.replace("MORE", "");
+    for value in ["1_000", "0b11", "\"a\\tb\""] {
+        let values = VALUES.replace("1 min", value);
+        assert_eq!(of_chart("KY004", &values, &template), "", "{value}");
+    }
+}

@@ -186,7 +186,7 @@ fn action_text(action: &str, values: Option<Part<'_>>) -> Option<String> {
         return printed_text(look_up(action, values)?).map(str::to_owned);
     };
     let text = printed_text(look_up(expression, values)?)?;
-    let needs_escapes = text.contains(['"', '\\']);
+    let needs_escapes = text.contains(['"', '\\']) || text.contains(char::is_control);
     (function.trim() == "quote" && !needs_escapes).then(|| format!("\"{text}\""))
 }
 
@@ -207,7 +207,11 @@ fn printed_text(value: Part<'_>) -> Option<&str> {
             .is_ok_and(|number| number < 1_000_000 && number.to_string() == text);
         is_small_number || truth(value).is_some()
     } else {
-        !TRUTH_WORDS.contains(&text.to_ascii_lowercase().as_str())
+        // Helm reads `1_000` and `0b11` as numbers.
+        let is_old_number = text.starts_with("0b")
+            || text.contains('_') && text.replace('_', "").parse::<f64>().is_ok();
+        !is_old_number
+            && !TRUTH_WORDS.contains(&text.to_ascii_lowercase().as_str())
             && !text.contains(['\n', '\r', '{', '<'])
     };
     is_kept.then_some(text)
