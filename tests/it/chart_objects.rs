@@ -183,3 +183,26 @@ fn a_value_that_helm_prints_in_another_way_is_unknown() {
         assert_eq!(of_chart("KY004", &values, &template), "", "{value}");
     }
 }
+
+#[test]
+fn an_option_is_only_missing_if_no_values_can_add_it() {
+    let template = DEPLOYMENT
+        .replace("{{ include \"image\" . }}", "flink:1.20.1")
+        .replace("{{ include \"memory\" . }}", "2g")
+        .replace("serviceAccount: {{ $name }}", "serviceAccount: flink")
+        .replace("    state.checkpoints.dir: file:///data/checkpoints\n", "");
+    let turned_off = "{{- if .Values.saves }}\n    state.checkpoints.dir: s3://a/b\n{{- end }}";
+
+    for (more_lines, more_values, expected) in [
+        ("", "", "warning"),
+        ("", "operator: {defaultConfiguration: {}}\n", ""),
+        (turned_off, "saves: false\n", ""),
+        ("    {{- toYaml .Values.options | nindent 4 }}", "", ""),
+        ("    state.checkpoints.dir: {{ .Values.directory }}", "", ""),
+    ] {
+        let values = format!("{VALUES}{more_values}");
+        let template = template.replace("MORE", more_lines);
+        let found = of_chart("CP001", &values, &template);
+        assert_eq!(found, expected, "{more_lines}{more_values}");
+    }
+}

@@ -70,7 +70,7 @@ pub fn add_templated_objects(
         let kind = top_line(document, "kind").filter(|line| line.line.is_certain);
         match kind.and_then(OutlineLine::known_word) {
             Some("FlinkDeployment") if !has_deployment(manifest, span_of(document)) => {
-                add_deployment(manifest, &masked, document, &words_of_values);
+                add_deployment(manifest, text, &masked, document, &words_of_values);
             }
             Some(kind) if starts_pods(kind) && starts_flink(document) => {
                 removed_apis.extend(removed_api_fault(document));
@@ -85,6 +85,7 @@ pub fn add_templated_objects(
 /// Adds what is known about a FlinkDeployment.
 fn add_deployment(
     manifest: &mut Manifest,
+    text: &str,
     masked: &str,
     lines: &[OutlineLine<'_>],
     words_of_values: &HashSet<&str>,
@@ -106,10 +107,39 @@ fn add_deployment(
         if hides_pod_templates(lines) {
             Arc::make_mut(object).forget_pod_templates();
         }
+        let option_count = inner.config.entries.len();
         remove_unknown_options(&mut inner.config, lines, words_of_values);
         inner.exact = false;
+
+        // A chart that installs the operator can give it options for all FlinkDeployments.
+        let is_complete = inner.config.entries.len() == option_count
+            && !words_of_values.contains("defaultConfiguration")
+            && shows_whole_spec(text, lines);
         manifest.add_known_options(inner);
+        if let Some(added) = manifest.inner.last_mut() {
+            added.is_from_template = !is_complete;
+        }
     }
+}
+
+/// True if each line of an object's `spec` is known, and no other values could add a line.
+fn shows_whole_spec(text: &str, lines: &[OutlineLine<'_>]) -> bool {
+    let Some(spec) = top_line(lines, "spec") else {
+        return false;
+    };
+    let is_known = |line: &OutlineLine<'_>| {
+        line.path.first() == Some(&"metadata")
+            || line.line.rendered.is_some() && line.insertion != Insertion::Structure
+    };
+
+    // The outline lacks the lines that the default values turn off.
+    let spec_text = text[spec.line.start..].split("\n---").next().unwrap_or("");
+    let mut actions = spec_text.split("{{").skip(1);
+    let has_condition = actions.any(|action| {
+        let action = action.trim_start_matches(['-', ' ']);
+        action.starts_with("if") || action.starts_with("else")
+    });
+    !has_condition && lines.iter().all(is_known)
 }
 
 fn span_of(document: &[OutlineLine<'_>]) -> Span {
