@@ -16,6 +16,9 @@ The directories for checkpoints and savepoints with the scheme `file:` in a comp
 the JobManager and of the TaskManagers must mount the same volume there. HA007 reports a directory that the JobManager has
 on its own disk.
 
+In Kubernetes, the TaskManagers can be in another file of the same directory or kustomization. They are reported if there
+is only one JobManager, and none of them has a shared volume at the directory.
+
 ## Why it matters
 TaskManagers write the state, and the JobManager writes the list of its files. If they write to different disks, no
 checkpoint or savepoint is complete in one place. After a failure, the job cannot be restored.

@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{
-    FaultKind, FlinkProcess, ImageMaker, LostArgument, Property, PropertyFault, Role,
+    BareEffect, FaultKind, FlinkProcess, ImageMaker, LostArgument, Property, PropertyFault, Role,
 };
 use crate::flink::Version;
 use crate::report::Severity;
@@ -20,6 +20,8 @@ The arguments of containers in a manifest or compose file.
   others belong to the job.
 - `jobmanager.sh` reads its arguments as `[HOST [PORT]]`, unless the first of them is `-D` alone. `jobmanager` starts a
   session cluster, which ignores `--job-classname` and `--fromSavepoint`.
+- Behind `jobmanager` and `taskmanager`, `key=value` without `-D` sets no option. Only Flink's own image is checked for
+  this, because the script of another image can read such arguments.
 
 ## Why it matters
 With `--fromSavepoint` behind the first argument of the job, the job starts without its state, and without a message.
@@ -116,6 +118,28 @@ struct LostMessage {
     help: String,
 }
 
+fn without_flag_message(key: &str, effect: BareEffect) -> LostMessage {
+    let (severity, consequence) = match effect {
+        BareEffect::TakenForHost => (
+            Severity::Error,
+            "the start script takes the whole argument for the JobManager's host or port",
+        ),
+        BareEffect::NoAddress => (
+            Severity::Error,
+            "the TaskManager does not find its JobManager",
+        ),
+        BareEffect::Ignored => (
+            Severity::Warning,
+            "Flink ignores it, and all arguments behind it",
+        ),
+    };
+    LostMessage {
+        severity,
+        message: format!("without `-D`, the argument does not set `{key}`: {consequence}"),
+        help: "set the option in the configuration; from Flink 1.15 on, you can also write `-D` as an argument before it".to_owned(),
+    }
+}
+
 fn lost_message(argument: &LostArgument) -> LostMessage {
     match argument {
         LostArgument::GivenToJob {
@@ -151,6 +175,7 @@ fn lost_message(argument: &LostArgument) -> LostMessage {
                 format!("move `{option}` before `{first}`")
             },
         },
+        LostArgument::WithoutFlag { key, effect } => without_flag_message(key, *effect),
         LostArgument::NoJob { option } => LostMessage {
             severity: Severity::Warning,
             message: format!(

@@ -14,17 +14,19 @@ pub(super) static RULE: Rule = Rule {
 Without high availability, the TaskManagers call `jobmanager.rpc.address`, or the variable `JOB_MANAGER_RPC_ADDRESS`.
 In Kubernetes, this must be the name of a Service that
 
+- is in the namespace that the address names, as in `orders.shop.svc.cluster.local`,
 - selects the pod of the JobManager,
 - has the port `jobmanager.rpc.port` (6123), and
 - in a session cluster, has the port `blob.server.port`, from which the TaskManagers load the jars of the jobs. It is
   6124 in the images. In a mounted configuration, it is random if it is not set.
 
-A Service with `clusterIP: None` needs no ports.
+A Service with `clusterIP: None` needs no ports. With another image than Flink's own, the namespace in an argument
+`jobmanager.rpc.address=HOST` without `-D` is checked, too. That is a warning.
 
 The Services are those in the same file, in the files of the same directory, and in the resources of its
-`kustomization.yaml`. The rule is silent if no JobManager is among them, or if a template or a name prefix can change
-them. In a Helm chart with a `flink-conf.yaml` in a ConfigMap, the ports of the Service are checked with the chart's
-default values.
+`kustomization.yaml`. The rule is silent if no JobManager is among them, or if a template, a name prefix or a patch
+can change them. In a Helm chart with a `flink-conf.yaml` in a ConfigMap, the ports of the Service are checked with the
+chart's default values.
 
 ## Why it matters
 The name of a Deployment is not the name of a host. The TaskManagers do not find the JobManager, and exit after five
@@ -69,7 +71,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                     ..
                 }
         );
-        let severity = if only_jars {
+        let is_unsure = matches!(
+            service_fault,
+            ServiceFault::OtherNamespace { is_sure: false, .. }
+        );
+        let severity = if only_jars || is_unsure {
             Severity::Warning
         } else {
             Severity::Error
@@ -84,6 +90,14 @@ fn message_text(fault: &ServiceFault) -> String {
     match fault {
         ServiceFault::NoService { called, .. } => format!(
             "no Service has the name `{called}`: the TaskManagers do not find the JobManager, and exit"
+        ),
+        ServiceFault::OtherNamespace {
+            service,
+            called,
+            existing,
+            ..
+        } => format!(
+            "the address names the namespace `{called}`, but the Service {service} is in `{existing}`: the TaskManagers do not find the JobManager"
         ),
         ServiceFault::SelectsNothing { service } => format!(
             "the Service {service} selects no pod of the JobManager: no TaskManager registers"
@@ -111,6 +125,11 @@ fn help_text(fault: &ServiceFault) -> String {
     match fault {
         ServiceFault::NoService { called, existing } => {
             format!("rename the Service {existing} to `{called}`")
+        }
+        ServiceFault::OtherNamespace {
+            called, existing, ..
+        } => {
+            format!("write `.{existing}.svc` instead of `.{called}.svc` in the address")
         }
         ServiceFault::SelectsNothing { .. } => {
             "copy the labels of the JobManager's pod into the `selector` of the Service".to_owned()

@@ -77,7 +77,10 @@ pub(super) fn read_arguments(role: Role, words: &[PlacedText]) -> Arguments {
                     fault: Some(fault),
                     ..property
                 });
-            } else if rest.len() == words.len() && !first.text.starts_with('-') {
+            } else if rest.len() == words.len()
+                && !first.text.starts_with('-')
+                && !first.text.contains('=')
+            {
                 arguments.host = Some(first.clone());
             }
             rest = others;
@@ -86,6 +89,29 @@ pub(super) fn read_arguments(role: Role, words: &[PlacedText]) -> Arguments {
 
     read_options(rest, &mut arguments);
     arguments
+}
+
+/// The arguments such as `rest.port=8081` that have no `-D` before them, each with its index and
+/// its key.
+pub(super) fn bare_options(words: &[PlacedText]) -> impl Iterator<Item = (usize, &str)> {
+    words.iter().enumerate().filter_map(|(index, word)| {
+        let (key, _) = word.text.split_once('=')?;
+        let is_key_byte = |b: u8| b.is_ascii_alphanumeric() || b"._-".contains(&b);
+        let is_key = key.contains('.') && !key.starts_with('-') && key.bytes().all(is_key_byte);
+        let previous = words[..index].last().map_or("", |word| word.text.as_str());
+        let is_value = previous.starts_with('-') && !previous.contains('=');
+        (is_key && !is_value).then_some((index, key))
+    })
+}
+
+/// The value of `jobmanager.rpc.address=HOST` without `-D`.
+pub(super) fn bare_address(words: &[PlacedText]) -> Option<PlacedText> {
+    let (index, key) = bare_options(words).find(|(_, key)| *key == "jobmanager.rpc.address")?;
+    let word = &words[index];
+    Some(PlacedText {
+        text: word.text[key.len() + 1..].to_owned(),
+        span: word.span,
+    })
 }
 
 /// Reads arguments as Flink's main classes do: what follows an unknown one belongs to the job.

@@ -1,9 +1,15 @@
 //! Finds directories for checkpoints that JobManager and TaskManagers do not share.
 
+use super::arguments::Role;
 use super::configured_container::ConfiguredContainer;
 use super::container_fault::{ContainerFault, FaultKind};
+use super::embedded_config::EmbeddedConfig;
 use super::flink_container::FlinkContainer;
 use super::image::known_text;
+use super::object_name::ObjectName;
+use super::process::Disk;
+use super::service::Pod;
+use super::service_fault::VisibleNetwork;
 use crate::config::source::Span;
 
 /// The options with directories that both processes use.
@@ -47,12 +53,69 @@ pub(super) fn unshared_directory(containers: &[ConfiguredContainer<'_>]) -> Opti
     })
 }
 
+/// Reports a directory that the JobManager of a configuration has on a shared volume, and its
+/// TaskManagers in other files on their own disks.
+pub(super) fn unmounted_directory(
+    inner: &EmbeddedConfig,
+    network: &VisibleNetwork<'_>,
+) -> Option<ContainerFault> {
+    // HA007 checks all processes that have one configuration.
+    let [job_manager] = &inner.started.processes[..] else {
+        return None;
+    };
+    let storages = [
+        "state.checkpoint-storage",
+        "execution.checkpointing.storage",
+    ];
+    let mut storage = storages.iter().filter_map(|key| inner.config.get(key));
+    let writes_all_state = storage.any(|entry| entry.text().trim() == "jobmanager");
+    if !job_manager.is_job_manager() || writes_all_state || network.has_own_task_manager() {
+        return None;
+    }
+
+    // With several JobManagers, the TaskManagers can belong to another one.
+    let name = ObjectName::of(inner.object.as_deref()?)?;
+    let pods = || {
+        network
+            .pods()
+            .filter(|pod| pod.name.may_share_namespace(&name))
+    };
+    if pods().filter(|pod| pod.is_job_manager()).count() != 1 {
+        return None;
+    }
+    let task_managers: Vec<&Pod> = pods()
+        .filter(|pod| pod.role() == Some(Role::TaskManager))
+        .collect();
+    let first = task_managers.first()?;
+
+    OPTIONS.into_iter().find_map(|option| {
+        let entry = inner.config.get(option)?;
+        let path = path_of_file_uri(entry.text().trim())?;
+        // People keep alternatives in one directory, so one TaskManager with the volume is enough.
+        let mut processes = task_managers.iter().flat_map(|pod| &pod.process);
+        let is_unmounted = job_manager.disk(&path) == Disk::Shared
+            && processes.all(|process| process.disk(&path) == Disk::OfContainer);
+
+        let kind = FaultKind::UnsharedDirectory {
+            option: option.to_owned(),
+            path,
+            other_container: format!("of {}", first.name.name),
+        };
+        is_unmounted.then(|| ContainerFault::new(kind, entry.value_span))
+    })
+}
+
 /// The directory of an option, if it has the scheme `file:`.
 pub(super) fn local_path(configured: ConfiguredContainer<'_>, option: &str) -> Option<String> {
     let value = configured.option(option)?;
     // Docker Compose replaces `${NAME:-default}`.
     let with_defaults = known_text(&value).filter(|_| configured.container.is_service());
     let value = with_defaults.unwrap_or(value);
+    path_of_file_uri(&value)
+}
+
+/// `/data` for `file:///data/`. `None` for another scheme, and for a path with a variable.
+fn path_of_file_uri(value: &str) -> Option<String> {
     let path = value.strip_prefix("file:")?.trim_start_matches('/');
     (!path.is_empty() && !path.contains('$')).then(|| format!("/{}", path.trim_end_matches('/')))
 }

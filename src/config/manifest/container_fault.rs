@@ -170,8 +170,20 @@ pub enum LostArgument {
         /// True if `first` is an option of other Flink versions.
         is_other_version: bool,
     },
+    /// `key=value` without `-D`.
+    WithoutFlag { key: String, effect: BareEffect },
     /// `jobmanager` starts no job.
     NoJob { option: String },
+}
+
+/// What an argument `key=value` without `-D` leads to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum BareEffect {
+    /// `jobmanager.sh` takes it for the host, or for the port of the web UI.
+    TakenForHost,
+    /// The TaskManager has no other address of its JobManager.
+    NoAddress,
+    Ignored,
 }
 
 /// Why Docker Compose refuses a file.
@@ -207,6 +219,14 @@ pub enum OptionPlace {
 pub enum ServiceFault {
     /// No Service has the name that the TaskManagers call. `existing` leads to the JobManager.
     NoService { called: String, existing: String },
+    /// The address names the namespace `called`, and the Service is in `existing`.
+    OtherNamespace {
+        service: String,
+        called: String,
+        existing: String,
+        /// False if only a script of an unknown image can read the address.
+        is_sure: bool,
+    },
     /// The Service selects no pod of the JobManager.
     SelectsNothing { service: String },
     /// The Service lacks these ports. `has_rpc_port` is true if only jars cannot be loaded.

@@ -11,7 +11,7 @@ use super::container_start::{hidden_jars, start_fault};
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
 use super::flink_container::{FlinkContainer, FlinkContainers};
 use super::job_manager_address::address_faults;
-use super::lost_argument::{colon_in_command, lost_argument};
+use super::lost_argument::{colon_in_command, lost_argument, option_without_flag};
 use super::object::Object;
 use super::plugin_jar::absent_plugins;
 use super::process::ConfigSource;
@@ -95,6 +95,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
         faults.extend(absent_plugins(container));
         faults.extend(start_fault(container, shows_commands));
         faults.extend(lost_argument(container));
+        faults.extend(option_without_flag(*configured));
         faults.extend(colon_in_command(container));
         faults.extend(unread_variables(*configured));
         faults.extend(heap_in_variable(container));

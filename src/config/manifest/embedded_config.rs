@@ -74,7 +74,7 @@ impl EmbeddedConfig {
             object.kind == "FlinkSessionJob"
                 || object.is_deployment()
                 || matches!(self.form, Form::File(_)) && object.kind == "ConfigMap"
-                || self.started.processes.iter().any(|p| !p.is_job_manager())
+                || !self.started.processes.is_empty()
         })
     }
 

@@ -204,7 +204,8 @@ fn address(configured: ConfiguredContainer<'_>) -> Address {
     }
 
     let process = container.process.as_ref();
-    if process.is_some_and(|process| process.has_own_network) {
+    // MA013 reports an address without `-D`.
+    if process.is_some_and(|process| process.has_own_network && process.bare_address.is_none()) {
         Address::Missing
     } else {
         Address::Unknown

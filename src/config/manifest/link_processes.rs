@@ -36,7 +36,7 @@ pub(super) fn link_processes(
             started.processes.push(Arc::new(found.process));
         } else if sets_options && !found.is_configured {
             manifest.inner.push(arguments_config(found));
-        } else if found.process.called_address.is_some() && !found.is_configured {
+        } else if found.process.has_address() && !found.is_configured {
             manifest.callers.push(found);
         }
     }

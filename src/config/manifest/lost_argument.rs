@@ -1,10 +1,14 @@
 //! Finds options behind the first argument of the job. Flink gives them to the job, which does not know
 //! them.
 
-use super::container_fault::{ContainerFault, FaultKind, LostArgument};
+use super::arguments::{Role, bare_options};
+use super::config_map_file::turns_on_ha;
+use super::configured_container::ConfiguredContainer;
+use super::container_fault::{BareEffect, ContainerFault, FaultKind, LostArgument};
 use super::entry_point_options::count_own_arguments;
 use super::flink_container::FlinkContainer;
 use super::image::minor_release;
+use super::job_manager_address::ADDRESS;
 use super::option_map::is_option_like;
 use super::placed_text::PlacedText;
 use super::process::ImageMaker;
@@ -92,6 +96,41 @@ fn lost_in_session(arguments: &[PlacedText]) -> Option<(&PlacedText, LostArgumen
         let option = name.to_owned();
         is_of_job.then_some((word, LostArgument::NoJob { option }))
     })
+}
+
+/// Finds `key=value` without `-D` among the arguments for the start script of Flink's own image.
+pub(super) fn option_without_flag(configured: ConfiguredContainer<'_>) -> Option<ContainerFault> {
+    let container = configured.container;
+    let process = container.process.as_ref()?;
+    if process.image_maker != ImageMaker::Flink || process.is_prepared {
+        return None;
+    }
+
+    let words = [&container.entrypoint[..], &container.arguments].concat();
+    let is_role = |word: &PlacedText| ["jobmanager", "taskmanager"].contains(&word.text.as_str());
+    // A job can read such arguments itself.
+    let role_index = words
+        .iter()
+        .position(is_role)
+        .filter(|_| process.role != Role::Application)?;
+    let arguments = &words[role_index + 1..];
+
+    let has_other_address = process.called_address.is_some()
+        || configured.option(ADDRESS).is_some()
+        || turns_on_ha(|key| configured.option(key))
+        || !configured.shows_options();
+    let effect_of = |index: usize, key: &str| match process.role {
+        Role::JobManager if index < 2 => BareEffect::TakenForHost,
+        Role::TaskManager if key == ADDRESS && !has_other_address => BareEffect::NoAddress,
+        _ => BareEffect::Ignored,
+    };
+    let (index, key, effect) = bare_options(arguments)
+        .map(|(index, key)| (index, key, effect_of(index, key)))
+        .min_by_key(|(_, _, effect)| *effect == BareEffect::Ignored)?;
+
+    let key = key.to_owned();
+    let kind = FaultKind::LostArgument(LostArgument::WithoutFlag { key, effect });
+    Some(ContainerFault::new(kind, arguments[index].span))
 }
 
 /// The option of Flink that an argument can only mean. A job can have other options with short names.

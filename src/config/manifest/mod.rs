@@ -74,7 +74,8 @@ pub use chart_ports::add_port_faults;
 pub use chart_template::{chart_image, has_templated_file, known_options, may_add_plugins};
 pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services};
 pub use container_fault::{
-    ContainerFault, FaultKind, LostArgument, OptionPlace, PluginFault, Refusal, ServiceFault,
+    BareEffect, ContainerFault, FaultKind, LostArgument, OptionPlace, PluginFault, Refusal,
+    ServiceFault,
 };
 pub use derived_image::DerivedImage;
 pub use embedded_config::{EmbeddedConfig, EnvFile, Form, Manifest};

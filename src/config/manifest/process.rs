@@ -89,6 +89,8 @@ pub struct FlinkProcess {
     pub memory_limit: Option<MemoryLimit>,
     /// `JOB_MANAGER_RPC_ADDRESS`, which the start script writes into the image's own configuration.
     pub(super) called_address: Option<PlacedText>,
+    /// The value of an argument `jobmanager.rpc.address=HOST` without `-D`, which Flink does not read.
+    pub(super) bare_address: Option<PlacedText>,
     pub probes: Vec<ContainerProbe>,
     /// `serviceAccountName` of the pod.
     pub service_account: Option<String>,
@@ -104,6 +106,11 @@ pub struct FlinkProcess {
 impl FlinkProcess {
     pub fn is_job_manager(&self) -> bool {
         self.role != Role::TaskManager
+    }
+
+    /// True if a variable or an argument without `-D` names the JobManager.
+    pub(super) fn has_address(&self) -> bool {
+        self.called_address.is_some() || self.bare_address.is_some()
     }
 
     /// True for a JobManager with an argument such as `$(POD_IP)` as its host.
@@ -174,6 +181,7 @@ impl FlinkProcess {
             replicas: self.replicas.as_ref().map(moved),
             host: self.host.as_ref().map(moved),
             called_address: self.called_address.as_ref().map(moved),
+            bare_address: self.bare_address.as_ref().map(moved),
             probes: self
                 .probes
                 .iter()

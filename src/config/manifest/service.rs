@@ -71,12 +71,16 @@ pub(super) struct Pod {
     pub(super) name: ObjectName,
     labels: Labels,
     /// What its container of Flink runs. `None` if that is not known.
-    pub(super) role: Option<Role>,
+    pub(super) process: Option<FlinkProcess>,
 }
 
 impl Pod {
+    pub(super) fn role(&self) -> Option<Role> {
+        self.process.as_ref().map(|process| process.role)
+    }
+
     pub(super) fn is_job_manager(&self) -> bool {
-        self.role.is_some_and(|role| role != Role::TaskManager)
+        self.role().is_some_and(|role| role != Role::TaskManager)
     }
 }
 
@@ -116,12 +120,16 @@ impl Network {
             Some(part)
         };
         let labels = labels(template.and_then(|template| template.at(&["metadata", "labels"])));
-        let roles = processes.iter().map(|(_, process)| process.role);
-        self.pods.extend(ObjectName::of(object).map(|name| Pod {
-            name,
-            labels,
-            // With a JobManager and a TaskManager in one pod, the JobManager counts.
-            role: roles.min_by_key(|role| *role == Role::TaskManager),
+        let processes = processes.iter().map(|(_, process)| process);
+        self.pods.extend(ObjectName::of(object).map(|name| {
+            Pod {
+                name,
+                labels,
+                // With a JobManager and a TaskManager in one pod, the JobManager counts.
+                process: processes
+                    .min_by_key(|process| !process.is_job_manager())
+                    .cloned(),
+            }
         }));
     }
 

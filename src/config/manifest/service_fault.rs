@@ -39,15 +39,25 @@ pub(super) struct VisibleNetwork<'a> {
     own: &'a Network,
     /// The other files, with their paths.
     others: Vec<(&'a str, &'a Network)>,
+    /// False if kustomize or Helm gives the objects their namespace.
+    knows_namespaces: bool,
 }
 
 impl<'a> VisibleNetwork<'a> {
     /// `None` if further Services can exist, or if there are too many to compare them.
-    pub(super) fn new(own: &'a Network, others: Vec<(&'a str, &'a Network)>) -> Option<Self> {
+    pub(super) fn new(
+        own: &'a Network,
+        others: Vec<(&'a str, &'a Network)>,
+        knows_namespaces: bool,
+    ) -> Option<Self> {
         let all = || std::iter::once(own).chain(others.iter().map(|(_, network)| *network));
         let count: usize = all().map(|n| n.services.len() + n.pods.len()).sum();
         let is_known = !all().any(|network| network.hides_objects) && count <= MOST_OBJECTS;
-        is_known.then_some(Self { own, others })
+        is_known.then_some(Self {
+            own,
+            others,
+            knows_namespaces,
+        })
     }
 
     /// Each Service, with its file if that is another one.
@@ -60,9 +70,15 @@ impl<'a> VisibleNetwork<'a> {
         own.chain(others)
     }
 
-    fn pods(&self) -> impl Iterator<Item = &'a Pod> {
+    pub(super) fn pods(&self) -> impl Iterator<Item = &'a Pod> {
         let others = self.others.iter().flat_map(|(_, network)| &network.pods);
         self.own.pods.iter().chain(others)
+    }
+
+    /// True if the file itself starts a TaskManager.
+    pub(super) fn has_own_task_manager(&self) -> bool {
+        let mut pods = self.own.pods.iter();
+        pods.any(|pod| pod.role() == Some(Role::TaskManager))
     }
 
     /// What is wrong with the Service that the TaskManagers of a configuration call.
@@ -80,6 +96,10 @@ impl<'a> VisibleNetwork<'a> {
         process: &FlinkProcess,
         config: Option<&Config>,
     ) -> Option<ContainerFault> {
+        if let Some(fault) = self.other_namespace(object, process, config) {
+            return Some(fault);
+        }
+
         let call = read_call(object, process, config)?;
         let job_managers: Vec<&Pod> = self
             .pods()
@@ -117,6 +137,58 @@ impl<'a> VisibleNetwork<'a> {
         first_fault
     }
 
+    /// Reports an address with the name of the JobManager's Service, and with another namespace.
+    fn other_namespace(
+        &self,
+        object: &Object,
+        process: &FlinkProcess,
+        config: Option<&Config>,
+    ) -> Option<ContainerFault> {
+        if !self.knows_namespaces || !calls_address(object, process, config) {
+            return None;
+        }
+        let address = called_address(object, process, config);
+        let is_sure = address.is_some();
+        // The script of another image can read the argument. MA013 reports it for Flink's image.
+        let is_other_image = process.image_maker == ImageMaker::Other;
+        let address =
+            address.or_else(|| process.bare_address.clone().filter(|_| is_other_image))?;
+        let parts: Vec<&str> = address.text.trim().split('.').collect();
+        let [name, called, "svc", ..] = parts[..] else {
+            return None;
+        };
+        // Anything else is a placeholder.
+        let is_name = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
+        if !called.bytes().all(is_name) {
+            return None;
+        }
+
+        let namesakes = || self.services().filter(|(_, s)| s.name.name == name);
+        let may_be_called = |service: &Service| {
+            service
+                .name
+                .namespace
+                .as_deref()
+                .is_none_or(|n| n == called)
+        };
+        if namesakes().any(|(_, service)| may_be_called(service)) {
+            return None;
+        }
+        let (file, service) = namesakes().find(|(_, service)| {
+            let mut job_managers = self.pods().filter(|pod| pod.is_job_manager());
+            service.name.namespace == object.namespace
+                && job_managers.any(|pod| service.selects(pod))
+        })?;
+
+        let fault = ServiceFault::OtherNamespace {
+            service: service_text(file, service),
+            called: called.to_owned(),
+            existing: service.name.namespace.clone()?,
+            is_sure,
+        };
+        Some(fault_at(fault, address.span))
+    }
+
     fn missing_service(&self, call: &Call, job_managers: &[&Pod]) -> Option<ServiceFault> {
         let mut existing = self.services().filter(|(_, service)| {
             let leads_to_job_manager = job_managers.iter().any(|pod| service.selects(pod));
@@ -143,7 +215,7 @@ impl<'a> VisibleNetwork<'a> {
         let text = service_text(file, service);
         let mut possible_pods = self
             .pods()
-            .filter(|pod| pod.role != Some(Role::TaskManager));
+            .filter(|pod| pod.role() != Some(Role::TaskManager));
         if !possible_pods.any(|pod| service.selects(pod)) {
             return Some(ServiceFault::SelectsNothing { service: text });
         }
@@ -151,7 +223,7 @@ impl<'a> VisibleNetwork<'a> {
         // An application has its jar in the image.
         let loads_jars = job_managers
             .iter()
-            .all(|pod| pod.role == Some(Role::JobManager));
+            .all(|pod| pod.role() == Some(Role::JobManager));
         let has_rpc_port = service.has_port(call.rpc_port);
         let is_missing = |port: &u64| !service.has_port(*port);
         let missing_rpc_port = Some(call.rpc_port).filter(is_missing);
@@ -187,24 +259,40 @@ fn service_text(file: Option<&str>, service: &Service) -> String {
     format!("`{}`{place}", service.name.name)
 }
 
-/// `None` if the process is no TaskManager, or if the address does not decide what it calls.
-fn read_call(object: &Object, process: &FlinkProcess, config: Option<&Config>) -> Option<Call> {
-    let is_in_pod = process.service.is_none() && !process.uses_host_network;
-    let is_known = is_in_pod && process.image_maker != ImageMaker::Bitnami;
-    if process.role != Role::TaskManager || !is_known || object.kind.starts_with("Flink") {
-        return None;
-    }
+/// True for a TaskManager in a pod that finds its JobManager by `jobmanager.rpc.address`.
+fn calls_address(object: &Object, process: &FlinkProcess, config: Option<&Config>) -> bool {
+    let is_known = process.service.is_none() && process.image_maker != ImageMaker::Bitnami;
     let has_ha = |key: &str| option(process, config, key).is_some_and(|mode| !is_off(&mode.text));
-    if has_ha("high-availability") || has_ha("high-availability.type") {
-        return None;
-    }
+    process.role == Role::TaskManager
+        && is_known
+        && !object.kind.starts_with("Flink")
+        && !has_ha("high-availability")
+        && !has_ha("high-availability.type")
+}
 
+/// The address of the JobManager, from an option or from the variable of the image.
+fn called_address(
+    object: &Object,
+    process: &FlinkProcess,
+    config: Option<&Config>,
+) -> Option<PlacedText> {
     let reads_variable = process.config_source == ConfigSource::Image;
     let variable = process.called_address.clone().filter(|_| reads_variable);
     let mut address = option(process, config, ADDRESS).or(variable)?;
     if address.span == Span::default() {
         address.span = object.name.as_ref()?.span;
     }
+    Some(address)
+}
+
+/// `None` if the process is no TaskManager, or if the address does not decide what it calls.
+fn read_call(object: &Object, process: &FlinkProcess, config: Option<&Config>) -> Option<Call> {
+    if process.uses_host_network || !calls_address(object, process, config) {
+        return None;
+    }
+
+    let address = called_address(object, process, config)?;
+    let reads_variable = process.config_source == ConfigSource::Image;
     let port = |key: &str, default: u64| {
         option(process, config, key).map_or(Some(default), |port| port.text.trim().parse().ok())
     };

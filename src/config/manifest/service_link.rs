@@ -1,5 +1,6 @@
 //! Reports the Services of the JobManager at the configurations of the TaskManagers that call them.
 
+use super::container_directories::unmounted_directory;
 use super::container_fault::ContainerFault;
 use super::embedded_config::{EmbeddedConfig, Manifest};
 use super::related::ObjectIndex;
@@ -30,7 +31,8 @@ impl Manifest {
     }
 }
 
-/// Adds the faults of Services to the configurations whose TaskManagers call them.
+/// Adds the faults of Services to the configurations whose TaskManagers call them, and missing
+/// volumes of TaskManagers to the configuration of their JobManager.
 pub(super) fn add_service_faults(manifest: &mut Manifest, file: &str, index: &ObjectIndex) {
     let Some(network) = visible_network(&manifest.network, file, index) else {
         return;
@@ -39,6 +41,8 @@ pub(super) fn add_service_faults(manifest: &mut Manifest, file: &str, index: &Ob
         // Such a configuration was only made for its faults.
         if !inner.config.entries.is_empty() {
             let fault = network.fault_of_config(inner);
+            inner.started.faults.extend(fault);
+            let fault = unmounted_directory(inner, &network);
             inner.started.faults.extend(fault);
         }
     }
@@ -51,7 +55,7 @@ fn visible_network<'a>(
 ) -> Option<VisibleNetwork<'a>> {
     let others = index.networks.iter().filter(|found| *found.file != *file);
     let networks = others.map(|found| (&*found.file, &*found.item));
-    VisibleNetwork::new(own, networks.collect())
+    VisibleNetwork::new(own, networks.collect(), index.knows_namespaces)
 }
 
 fn empty_config(caller: UnconfiguredProcess, fault: ContainerFault) -> EmbeddedConfig {

@@ -1,6 +1,6 @@
 //! Finds out which process of Flink a container of Kubernetes starts, and with which files.
 
-use super::arguments::{Property, Role, read_arguments};
+use super::arguments::{Property, Role, bare_address, read_arguments};
 use super::called_script::{arguments_after_preparation, start_script_arguments};
 use super::image::is_own_tag;
 use super::names::PROPERTIES;
@@ -346,6 +346,7 @@ impl ContainerSetup<'_> {
             called_address: self
                 .variable("JOB_MANAGER_RPC_ADDRESS")
                 .and_then(Variable::placed_value),
+            bare_address: bare_address(arguments),
             probes: Vec::new(),
             service_account: None,
             listed_keys: Vec::new(),
