@@ -67,6 +67,7 @@ mod secrets;
 mod services;
 mod show;
 mod sizes;
+mod spread_manifests;
 mod start_script;
 mod status;
 mod storage;

@@ -108,6 +108,9 @@ fn load(
             loaded.target.completeness = Completeness::Part;
         }
     }
+    if is_object {
+        super::overlays::mark_patched(text, &mut configs);
+    }
     describe_operator(text, operator_defaults, &mut configs);
     if options.uses_readers {
         account_permissions::add_permissions(text, &mut configs);

@@ -15,7 +15,7 @@ const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomizat
 const PATCHES: [&str; 3] = ["patches", "patchesStrategicMerge", "patchesJson6902"];
 
 /// The fields that list files and directories with objects.
-const RESOURCES: [&str; 3] = ["resources", "bases", "components"];
+pub(super) const RESOURCES: [&str; 3] = ["resources", "bases", "components"];
 
 /// A patch can be this many directories below the file that names it.
 const MOST_LEVELS: usize = 3;
@@ -109,7 +109,7 @@ impl Kustomization {
                 .iter()
                 .any(|field| text.contains(field));
             self.sets_namespace |= text.contains("namespace:");
-            for path in resources(&text, &directory) {
+            for path in listed_paths(&text, &RESOURCES, &directory) {
                 if self.paths.len() < most_paths && !self.paths.contains(&path) {
                     self.paths.push(path.clone());
                     open.push(path);
@@ -119,19 +119,19 @@ impl Kustomization {
     }
 }
 
-fn read_kustomization(directory: &Path, bounds: &Bounds) -> Option<String> {
+pub(super) fn read_kustomization(directory: &Path, bounds: &Bounds) -> Option<String> {
     let bytes = NAMES
         .iter()
         .find_map(|name| bounds.read_beside(&directory.join(name))?.ok())?;
     Some(decode::decode_text(&bytes).text.into_owned())
 }
 
-/// The files and directories on this machine that a kustomization lists.
-fn resources(kustomization: &str, directory: &Path) -> Vec<PathBuf> {
+/// The files and directories on this machine that a kustomization lists in these fields.
+pub(super) fn listed_paths(kustomization: &str, fields: &[&str], directory: &Path) -> Vec<PathBuf> {
     let documents = documents(kustomization).filter_map(|(_, document)| document.ok());
     let mut paths = Vec::new();
     for document in documents {
-        let lists = RESOURCES.iter().filter_map(|key| document.root()?.get(key));
+        let lists = fields.iter().filter_map(|key| document.root()?.get(key));
         let names = lists.flat_map(Part::items).filter_map(Part::text);
         let is_local = |name: &&str| !name.contains("://") && !name.contains('?');
         paths.extend(names.filter(is_local).map(|name| join(directory, name)));

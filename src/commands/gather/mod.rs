@@ -35,6 +35,7 @@ mod locate;
 mod login;
 mod neighbours;
 pub(crate) mod operator_start_points;
+mod overlays;
 mod project;
 pub(crate) mod read_store;
 mod readers;

@@ -61,6 +61,12 @@ pub(super) fn find_callers(text: &FileText<'_>, manifest: &mut Manifest) {
     }
 }
 
+/// The names of the objects in and around a manifest that start Flink.
+pub(super) fn workload_names(text: &FileText<'_>) -> Vec<String> {
+    let (_, around) = surroundings_of_file(text);
+    around.index.workload_names.clone()
+}
+
 /// The real path of a file, and the objects around it.
 fn surroundings_of_file(text: &FileText<'_>) -> (String, Arc<Surroundings>) {
     let path = text.path.as_deref();

@@ -165,6 +165,8 @@ pub struct ObjectIndex {
     pub(super) operator_defaults: Vec<Located<Arc<Vec<Entry>>>>,
     /// The Services and pods of each file.
     pub(super) networks: Vec<Located<Arc<Network>>>,
+    /// The names of the objects that start Flink.
+    pub workload_names: Vec<String>,
     /// False if kustomize replaces the images of the workloads.
     pub(super) knows_images: bool,
     /// False if kustomize or Helm gives the objects their namespace.
@@ -232,6 +234,10 @@ impl ObjectIndex {
                 item: defaults.clone(),
             });
         }
+        let pods = objects.network.pods.iter();
+        let of_flink = pods.filter(|pod| pod.process.is_some());
+        self.workload_names
+            .extend(of_flink.map(|pod| pod.name.name.clone()));
         if !objects.network.is_empty() {
             self.networks.push(Located {
                 file: file.clone(),

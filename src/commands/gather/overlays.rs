@@ -1,0 +1,164 @@
+//! Searches a project for the overlays of kustomize that patch the objects of a manifest.
+
+use super::file_text::{FileText, LoadedConfigs};
+use super::helmfile::join;
+use super::kustomize::{self, read_kustomization};
+use super::related_files::{self, Cache};
+use crate::config::decode;
+use crate::config::manifest::Patches;
+use crate::flink::target::Completeness;
+use crate::io::Bounds;
+use std::cell::Cell;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::path::{Path, PathBuf};
+
+/// The kustomization that lists a manifest is in one of this many directories above the file.
+const MOST_LEVELS: usize = 3;
+
+/// The search for overlays begins at most this many directories above the base: in a repository or
+/// a searched directory, and elsewhere.
+const MOST_LEVELS_IN_PROJECT: usize = 5;
+const MOST_LEVELS_ELSEWHERE: usize = 2;
+
+/// The search ends after this many files and directories.
+const MOST_ENTRIES: usize = 20_000;
+
+/// After this many bytes of patches, no further ones are read.
+const MOST_PATCH_BYTES: usize = 20_000_000;
+
+/// Directories that contain no files of the project.
+const SKIPPED_DIRECTORIES: [&str; 4] = [".git", "node_modules", "target", ".venv"];
+
+/// The kustomizations of a project, by their directories.
+#[derive(Default)]
+struct Overlays {
+    patches: BTreeMap<PathBuf, Patches>,
+    /// For each file or directory, the kustomizations that list it.
+    users: BTreeMap<PathBuf, Vec<PathBuf>>,
+    /// The components of each kustomization. Their patches change its resources.
+    components: BTreeMap<PathBuf, Vec<PathBuf>>,
+}
+
+/// Marks the configurations that a patch can complete, so that no rule reports what they lack.
+pub(super) fn mark_patched(text: &FileText<'_>, configs: &mut LoadedConfigs) {
+    static KNOWN: Cache<(PathBuf, bool), Overlays> = Cache::new();
+
+    let bounds = &text.file.bounds;
+    let Some(path) = text.path.as_deref().and_then(|path| bounds.real_path(path)) else {
+        return;
+    };
+    let Some(top) = top_directory(&path, bounds) else {
+        return;
+    };
+    let key = (top.to_owned(), bounds.is_search());
+    let overlays = KNOWN.get(key, || Overlays::read(top, bounds));
+    let patches = overlays.patches_of(&path);
+    let workloads = related_files::workload_names(text);
+
+    for loaded in configs.iter_mut().flatten() {
+        let target = &mut loaded.target;
+        if let Some(object) = &mut target.object
+            && patches.apply(object, &mut target.started, &workloads)
+        {
+            target.completeness = Completeness::Part;
+        }
+    }
+}
+
+/// Where the search for overlays begins. `None` if no kustomization can list the file.
+fn top_directory<'a>(real_path: &'a Path, bounds: &Bounds) -> Option<&'a Path> {
+    let levels: Vec<&Path> = real_path
+        .ancestors()
+        .skip(1)
+        .take_while(|level| bounds.contain_real_path(level))
+        .collect();
+    let mut nearest = levels.iter().take(MOST_LEVELS);
+    let base = nearest.position(|level| read_kustomization(level, bounds).is_some())?;
+
+    let above = &levels[base..];
+    let repository = above.iter().position(|level| level.join(".git").exists());
+    let top = match repository {
+        Some(top) => top.min(MOST_LEVELS_IN_PROJECT),
+        None if bounds.is_search() => MOST_LEVELS_IN_PROJECT,
+        None => MOST_LEVELS_ELSEWHERE,
+    };
+    above.get(top).or(above.last()).copied()
+}
+
+impl Overlays {
+    /// Reads the kustomizations in and below a directory, those near to it first.
+    fn read(top: &Path, bounds: &Bounds) -> Self {
+        let mut overlays = Self::default();
+        let mut directories = VecDeque::from([top.to_owned()]);
+        let mut entry_count = 0;
+        let patch_bytes = Cell::new(0);
+
+        while let Some(directory) = directories.pop_front() {
+            overlays.add(&directory, bounds, &patch_bytes);
+            let entries = std::fs::read_dir(&directory).into_iter().flatten();
+            for entry in entries.flatten().take(MOST_ENTRIES - entry_count) {
+                entry_count += 1;
+                // This follows no link, which could lead to a file that must not be read.
+                let is_directory = entry.file_type().is_ok_and(|kind| kind.is_dir());
+                let path = entry.path();
+                if is_directory && !SKIPPED_DIRECTORIES.iter().any(|name| path.ends_with(name)) {
+                    directories.push_back(path);
+                }
+            }
+        }
+        overlays
+    }
+
+    /// `patch_bytes` counts the bytes of all patches that were read.
+    fn add(&mut self, directory: &Path, bounds: &Bounds, patch_bytes: &Cell<usize>) {
+        let Some(text) = read_kustomization(directory, bounds) else {
+            return;
+        };
+
+        let read_file = |name: &str| {
+            if patch_bytes.get() > MOST_PATCH_BYTES {
+                return None;
+            }
+            let bytes = bounds.read_beside(&join(directory, name))?.ok()?;
+            patch_bytes.set(patch_bytes.get() + bytes.len());
+            Some(decode::decode_text(&bytes).text.into_owned())
+        };
+        let patches = Patches::read(&text, &read_file);
+        self.patches.insert(directory.to_owned(), patches);
+
+        for resource in kustomize::listed_paths(&text, &kustomize::RESOURCES, directory) {
+            let users = self.users.entry(resource).or_default();
+            users.push(directory.to_owned());
+        }
+        let components = kustomize::listed_paths(&text, &["components"], directory);
+        self.components.insert(directory.to_owned(), components);
+    }
+
+    /// The patches of all kustomizations that use a file, directly or through others.
+    fn patches_of(&self, file: &Path) -> Patches {
+        let users = reachable(BTreeSet::from([file]), &self.users);
+        let mut all = Patches::default();
+        for directory in reachable(users, &self.components) {
+            if let Some(patches) = self.patches.get(directory) {
+                all.extend(patches);
+            }
+        }
+        all
+    }
+}
+
+/// `paths`, and all paths to which `links` lead from them.
+fn reachable<'a>(
+    mut paths: BTreeSet<&'a Path>,
+    links: &'a BTreeMap<PathBuf, Vec<PathBuf>>,
+) -> BTreeSet<&'a Path> {
+    let mut open: Vec<&Path> = paths.iter().copied().collect();
+    while let Some(path) = open.pop() {
+        for next in links.get(path).into_iter().flatten() {
+            if paths.insert(next) {
+                open.push(next);
+            }
+        }
+    }
+    paths
+}
