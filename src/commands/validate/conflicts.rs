@@ -27,6 +27,11 @@ pub(super) fn conflicting_files(
         .collect()
 }
 
+/// False for a file that is surely not checked again.
+pub(super) fn can_conflict(result: &PathResult) -> bool {
+    relatives(result).next().is_some()
+}
+
 /// What the configurations of a file say of their clusters.
 fn relatives(result: &PathResult) -> impl Iterator<Item = &ClusterIdentity> {
     result

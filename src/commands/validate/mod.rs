@@ -175,7 +175,7 @@ fn check_paths(args: &Validate, style: Style, host: &mut Host<'_>) -> Result<Tot
         checkout: checkout.map(PathBuf::from),
     };
 
-    let mut results = check_files(&files, &mut run, host.env);
+    let mut results = check_files(&files, &mut run, host.env, &mut total);
     if args.format == Format::Text && !args.diff {
         try_fixes(&files, &run, host.env, &mut results);
     }
@@ -256,13 +256,18 @@ fn check_files(
     files: &[InputFile],
     run: &mut ValidateRun<'_>,
     env: &(dyn Fn(&str) -> Option<OsString> + Sync),
+    total: &mut Total,
 ) -> Vec<PathResult> {
-    let (progress, mut results) = (Spinner::bar("checking", files.len()), Vec::new());
+    let progress = Spinner::bar("checking", files.len());
+    let mut results = Vec::with_capacity(files.len());
     let fix_and_check = |file: &InputFile| {
         let stdin = &mut std::io::empty();
         fix_and_check_file(file, run, &mut MachineInput { stdin, env })
     };
-    for_each_in_order(files, fix_and_check, |result| {
+    for_each_in_order(files, fix_and_check, |mut result| {
+        if !conflicts::can_conflict(&result) {
+            total.take_notes(&mut result);
+        }
         results.push(result);
         progress.show(results.len() as u64);
     });

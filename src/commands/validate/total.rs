@@ -77,6 +77,14 @@ impl Total {
         }
     }
 
+    /// Counts the infos of a file before the rest of its result is added. Those of thousands of files take
+    /// much memory.
+    pub(super) fn take_notes(&mut self, result: &mut PathResult) {
+        for config in &mut result.configs {
+            self.notes.add(std::mem::take(&mut config.notes));
+        }
+    }
+
     fn add_config(&mut self, config: ConfigResult) {
         if config.stats.errors + config.stats.warnings > 0 {
             self.rows_with_problems.push(self.texts.len());
