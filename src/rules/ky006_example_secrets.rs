@@ -50,7 +50,7 @@ pub(super) fn is_example_text(text: &str) -> bool {
         .any(|word| INSTRUCTIONS.contains(word) || is_x(word));
     let is_name = words.len() > 1 && words.ends_with(&["key"]) || words.ends_with(&["token"]);
     has_instruction
-        || lower.contains("xxxxx")
+        || lower.starts_with("xxxxx")
         || words.starts_with(&["change", "me"])
         || is_name && words.iter().all(|word| NAMES.contains(word))
 }

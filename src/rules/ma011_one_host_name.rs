@@ -72,15 +72,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         // People copy the file to each worker, and write its name into the copy.
         let workers = subject.target.neighbours.worker_hosts();
         let (severity, condition) = if workers.contains(&entry.text().trim()) {
-            (
-                Severity::Warning,
-                "unless each of them has a file of its own, ",
-            )
+            (Severity::Warning, ", unless each has a file of its own")
         } else {
             (Severity::Error, "")
         };
         let message =
-            format!("`{key}` is one {value_kind} for {task_managers}: {condition}{effect}");
+            format!("`{key}` is one {value_kind} for {task_managers}: {effect}{condition}");
         findings.value(severity, entry, message).help(help);
     }
 }

@@ -18,7 +18,7 @@ The commands of containers with an image of the Flink project:
   the image, and there is no program `jobmanager`.
 - `jobmanager.sh start` and `start-cluster.sh`: they start a process in the background and end, and the container with
   them.
-- The same words as the last command of `bash -c`.
+- `jobmanager`, `taskmanager` or such a script as the last command of `bash -c`.
 - A directory beside a compose file that is mounted at `/opt/flink/lib`, and has jars, but none of Flink's own, or that the
   Git repository does not have. The rule is silent if `.gitignore` hides jars, or if a script can copy Flink's jars there.
 

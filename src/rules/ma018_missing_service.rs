@@ -21,7 +21,7 @@ In Kubernetes, this must be the name of a Service that
   6124 in the images. In a mounted configuration, it is random if it is not set.
 
 A Service with `clusterIP: None` needs no ports. With another image than Flink's own, the namespace in an argument
-`jobmanager.rpc.address=HOST` without `-D` is checked, too. That is a warning.
+`jobmanager.rpc.address=HOST` without `-D` is checked, too. A wrong namespace is a warning.
 
 The Services are those in the same file, in the files of the same directory, and in the resources of its
 `kustomization.yaml`. The rule is silent if no JobManager is among them, or if a template, a name prefix or a patch
@@ -71,10 +71,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                     ..
                 }
         );
-        let is_unsure = matches!(
-            service_fault,
-            ServiceFault::OtherNamespace { is_sure: false, .. }
-        );
+        // Flux and Argo CD can move the objects into another namespace.
+        let is_unsure = matches!(service_fault, ServiceFault::OtherNamespace { .. });
         let severity = if only_jars || is_unsure {
             Severity::Warning
         } else {

@@ -82,6 +82,7 @@ fn a_patch_can_add_options_to_a_base() {
     }
     for overlay in [
         "namePrefix: live-",
+        "patches: [{target: {kind: Deployment}, patch: 'path: /labels/environment'}]",
         "configMapGenerator: [{name: other, behavior: merge}]",
         "patches: [{target: {kind: Deployment, name: jobmanager}, patch: 'path: /replicas'}]",
         "patches: [{target: {kind: Deployment, name: database}, patch: 'path: /args/-'}]",
@@ -117,7 +118,7 @@ fn an_address_names_another_namespace() {
         let task_manager = deployment("taskmanager", "", &[&address]);
         of_cluster("MA018", &job_manager, &task_manager)
     };
-    assert_eq!(calling("quay.dock.svc.cluster.local"), ["error"]);
+    assert_eq!(calling("quay.dock.svc.cluster.local"), ["warning"]);
     assert!(calling("quay.port.svc.cluster.local").is_empty());
     assert!(calling("quay.$(NAMESPACE).svc").is_empty());
     assert!(calling("other.dock.svc").is_empty());
@@ -167,4 +168,40 @@ fn an_option_as_an_argument_needs_its_flag() {
     );
     assert_eq!(findings(&controller), ["error"]);
     assert!(findings(&task_manager.replace("image: flink", "image: port/flink")).is_empty());
+}
+
+#[test]
+fn one_overlay_does_not_hide_the_mistakes_of_another() {
+    let job_manager = deployment("jobmanager", "", &[MOUNTS_CONFIG]);
+    let base = format!("{CONFIG_MAP}---\n{job_manager}");
+    let replacing = "resources: [../base]\nconfigMapGenerator: [{name: quay, behavior: replace}]\n";
+    let with_production = |production: &str| {
+        let files = [
+            ("base/flink.yaml", base.as_str()),
+            ("base/kustomization.yaml", "resources: [flink.yaml]\n"),
+            ("dev/kustomization.yaml", replacing),
+            ("production/kustomization.yaml", production),
+        ];
+        severities("KY008", &files)
+    };
+    assert_eq!(with_production("resources: [../base]\n"), ["error"]);
+    assert!(with_production(replacing).is_empty());
+}
+
+#[test]
+fn the_job_manager_can_set_the_port_for_jars_with_an_argument() {
+    let with_arguments = |arguments: &str| {
+        let job_manager = deployment("jobmanager", arguments, &[MOUNTS_CONFIG]);
+        let task_manager = deployment("taskmanager", "", &[MOUNTS_CONFIG]);
+        let all = [CONFIG_MAP, &job_manager, &task_manager, SERVICE].join("---\n");
+        severities("MA018", &[("flink.yaml", &all)])
+    };
+    assert_eq!(with_arguments(""), ["warning"]);
+    assert!(with_arguments("-Dblob.server.port=6124").is_empty());
+}
+
+#[test]
+fn a_secret_among_the_arguments_is_no_option() {
+    let task_manager = deployment("taskmanager", "-Ds3.secret-key=, hush.HUSH7=", &[]);
+    assert!(severities("MA013", &[("flink.yaml", &task_manager)]).is_empty());
 }

@@ -1,7 +1,7 @@
 //! Searches a project for the roles and bindings of the JobManager's service account.
 
 use super::file_text::{FileText, LoadedConfigs};
-use super::files_around::{is_script, is_yaml};
+use super::files_around::{SKIPPED_DIRECTORIES, is_script, is_yaml};
 use super::related_files::Cache;
 use crate::config::decode;
 use crate::config::manifest::AccessRules;
@@ -18,9 +18,6 @@ const MOST_BYTES: u64 = 30_000_000;
 
 /// For a file that the user names, the search begins at most this many directories above its own.
 const MOST_LEVELS: usize = 2;
-
-/// Directories that contain no files of the project.
-const SKIPPED_DIRECTORIES: [&str; 4] = [".git", "node_modules", "target", ".venv"];
 
 /// Further kinds of files that can create a binding.
 const OTHER_EXTENSIONS: [&str; 11] = [

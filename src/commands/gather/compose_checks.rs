@@ -137,7 +137,10 @@ fn lacks_flink_jars(path: &Path, directory: &str, bounds: &Bounds) -> bool {
         let words = ["flink-dist", "docker cp", "-bin-scala"];
         words.iter().any(|word| text.contains(word))
     };
-    (has_jar || is_never_created(path, directory.trim_end_matches('/'), bounds))
+    // A build or a submodule can create a deeper directory.
+    let is_beside = directory.trim_end_matches('/') == format!("./{directory_name}")
+        && !directory.contains('$');
+    (has_jar || is_beside && is_never_created(path, directory.trim_end_matches('/'), bounds))
         && !any_file_around(path, bounds, is_ignore_file, ignores_jars)
         && !any_file_around(path, bounds, is_script, copies_jars)
 }

@@ -1,6 +1,7 @@
 //! Searches a project for the overlays of kustomize that patch the objects of a manifest.
 
 use super::file_text::{FileText, LoadedConfigs};
+use super::files_around::SKIPPED_DIRECTORIES;
 use super::helmfile::join;
 use super::kustomize::{self, read_kustomization};
 use super::related_files::{self, Cache};
@@ -26,8 +27,8 @@ const MOST_ENTRIES: usize = 20_000;
 /// After this many bytes of patches, no further ones are read.
 const MOST_PATCH_BYTES: usize = 20_000_000;
 
-/// Directories that contain no files of the project.
-const SKIPPED_DIRECTORIES: [&str; 4] = [".git", "node_modules", "target", ".venv"];
+/// At most this many kustomizations count for one file.
+const MOST_OVERLAYS: usize = 100;
 
 /// The kustomizations of a project, by their directories.
 #[derive(Default)]
@@ -52,12 +53,21 @@ pub(super) fn mark_patched(text: &FileText<'_>, configs: &mut LoadedConfigs) {
     };
     let key = (top.to_owned(), bounds.is_search());
     let overlays = KNOWN.get(key, || Overlays::read(top, bounds));
-    let patches = overlays.patches_of(&path);
+    let of_overlays = overlays.patches_of(&path);
     let workloads = related_files::workload_names(text);
 
     for loaded in configs.iter_mut().flatten() {
         let target = &mut loaded.target;
-        if let Some(object) = &mut target.object
+        let Some(object) = &mut target.object else {
+            continue;
+        };
+
+        // A mistake stays if one overlay uses the object as it is: it can be that for production.
+        let keeps_options = |patches: &&Patches| {
+            !patches.apply(&mut object.clone(), &mut target.started.clone(), &workloads)
+        };
+        let weakest = of_overlays.iter().find(keeps_options);
+        if let Some(patches) = weakest.or(of_overlays.first())
             && patches.apply(object, &mut target.started, &workloads)
         {
             target.completeness = Completeness::Part;
@@ -134,16 +144,37 @@ impl Overlays {
         self.components.insert(directory.to_owned(), components);
     }
 
-    /// The patches of all kustomizations that use a file, directly or through others.
-    fn patches_of(&self, file: &Path) -> Patches {
+    /// For each outermost kustomization that uses a file: its patches, and those of the kustomizations
+    /// between them.
+    fn patches_of(&self, file: &Path) -> Vec<Patches> {
         let users = reachable(BTreeSet::from([file]), &self.users);
-        let mut all = Patches::default();
-        for directory in reachable(users, &self.components) {
-            if let Some(patches) = self.patches.get(directory) {
-                all.extend(patches);
+        let mut between: BTreeMap<&Path, BTreeSet<&Path>> = BTreeMap::new();
+        for user in users
+            .into_iter()
+            .filter(|user| self.patches.contains_key(*user))
+            .take(MOST_OVERLAYS)
+        {
+            let above = reachable(BTreeSet::from([user]), &self.users).into_iter();
+            for outermost in above
+                .filter(|path| !self.users.contains_key(*path))
+                .take(MOST_OVERLAYS)
+            {
+                between.entry(outermost).or_default().insert(user);
             }
         }
-        all
+
+        let merged = between
+            .into_values()
+            .take(MOST_OVERLAYS)
+            .map(|directories| {
+                let mut all = Patches::default();
+                let directories = reachable(directories, &self.components).into_iter();
+                directories
+                    .filter_map(|directory| self.patches.get(directory))
+                    .for_each(|patches| all.extend(patches));
+                all
+            });
+        merged.collect()
     }
 }
 

@@ -95,9 +95,17 @@ pub(super) fn read_arguments(role: Role, words: &[PlacedText]) -> Arguments {
 /// its key.
 pub(super) fn bare_options(words: &[PlacedText]) -> impl Iterator<Item = (usize, &str)> {
     words.iter().enumerate().filter_map(|(index, word)| {
-        let (key, _) = word.text.split_once('=')?;
+        // A secret in Base64 ends with `=`, and must not be shown as a key.
+        let (key, _) = word
+            .text
+            .split_once('=')
+            .filter(|_| !word.text.ends_with('='))?;
         let is_key_byte = |b: u8| b.is_ascii_alphanumeric() || b"._-".contains(&b);
-        let is_key = key.contains('.') && !key.starts_with('-') && key.bytes().all(is_key_byte);
+        let (first_part, _) = key.split_once('.')?;
+        let is_plain = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
+        let is_key = first_part.bytes().all(is_plain)
+            && !key.starts_with('-')
+            && key.bytes().all(is_key_byte);
         let previous = words[..index].last().map_or("", |word| word.text.as_str());
         let is_value = previous.starts_with('-') && !previous.contains('=');
         (is_key && !is_value).then_some((index, key))

@@ -75,13 +75,14 @@ pub(super) fn arguments_after_preparation(command: &[PlacedText]) -> Option<Vec<
 /// The words of the last command of `bash -c LINE`. `None` for another command, and if the line can keep
 /// the shell running or define a function.
 pub(super) fn last_shell_command<'a>(command: &[&'a str]) -> Option<Vec<&'a str>> {
-    const LASTING_WORDS: [&str; 8] = [
+    const LASTING_WORDS: [&str; 9] = [
         "()",
         "alias ",
         "docker-entrypoint",
         "foreground",
         "infinity",
         "tail ",
+        "trap ",
         "wait",
         "while ",
     ];

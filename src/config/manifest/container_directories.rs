@@ -64,6 +64,7 @@ pub(super) fn unmounted_directory(
         return None;
     };
     let storages = [
+        "state.backend",
         "state.checkpoint-storage",
         "execution.checkpointing.storage",
     ];

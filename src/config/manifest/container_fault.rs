@@ -224,8 +224,6 @@ pub enum ServiceFault {
         service: String,
         called: String,
         existing: String,
-        /// False if only a script of an unknown image can read the address.
-        is_sure: bool,
     },
     /// The Service selects no pod of the JobManager.
     SelectsNothing { service: String },

@@ -4,14 +4,20 @@ use super::container_fault::{FaultKind, ServiceFault};
 use super::object::Object;
 use super::process::{Disk, ProcessMount};
 use super::started::StartedProcesses;
-use super::template::contains_any;
 use super::workload::starts_pods;
 use crate::config::yaml::document::{Part, documents};
 use std::borrow::Cow;
 use std::sync::Arc;
 
 /// Fields of a pod that decide which options and files its process has.
-const START_FIELDS: [&str; 4] = ["args", "command", "env", "volume"];
+const START_FIELDS: [&str; 6] = [
+    "args",
+    "command",
+    "env",
+    "envFrom",
+    "volumeMounts",
+    "volumes",
+];
 
 /// At most this many items of a list are read. Aliases could repeat for ever.
 const MOST_ITEMS: usize = 200;
@@ -47,10 +53,11 @@ impl PatchTarget {
             let is_literal = text.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-');
             (is_literal && text.len() < 256).then(|| text.to_owned())
         };
+        let mut words = patch.split(|c: char| !c.is_ascii_alphabetic());
         Self {
             kind: literal(kind),
             name: literal(name),
-            changes_start: contains_any(patch, &START_FIELDS),
+            changes_start: words.any(|word| START_FIELDS.contains(&word)),
             changes_volumes: patch.contains("volume"),
         }
     }
@@ -213,7 +220,7 @@ impl Patches {
             Arc::make_mut(object).forget_pod_templates();
             forget_volumes(started);
         }
-        is_patched
+        changes_options
     }
 }
 

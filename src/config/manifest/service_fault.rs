@@ -148,7 +148,6 @@ impl<'a> VisibleNetwork<'a> {
             return None;
         }
         let address = called_address(object, process, config);
-        let is_sure = address.is_some();
         // The script of another image can read the argument. MA013 reports it for Flink's image.
         let is_other_image = process.image_maker == ImageMaker::Other;
         let address =
@@ -184,7 +183,6 @@ impl<'a> VisibleNetwork<'a> {
             service: service_text(file, service),
             called: called.to_owned(),
             existing: service.name.namespace.clone()?,
-            is_sure,
         };
         Some(fault_at(fault, address.span))
     }
@@ -224,6 +222,11 @@ impl<'a> VisibleNetwork<'a> {
         let loads_jars = job_managers
             .iter()
             .all(|pod| pod.role() == Some(Role::JobManager));
+        // The JobManager tells the TaskManagers this port, so its own argument counts.
+        let mut processes = job_managers.iter().flat_map(|pod| &pod.process);
+        let has_own_port = processes.any(|process| option(process, None, BLOB_PORT).is_some());
+        let loads_jars = loads_jars && !(has_own_port && call.blob_port.is_none());
+
         let has_rpc_port = service.has_port(call.rpc_port);
         let is_missing = |port: &u64| !service.has_port(*port);
         let missing_rpc_port = Some(call.rpc_port).filter(is_missing);
