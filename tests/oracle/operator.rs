@@ -21,8 +21,10 @@ const NO_LONGER_REFUSED: &str = "Job could not be upgraded with last-state while
 const NOT_YET_REFUSED: &str = "is not supported by this operator version";
 
 /// Texts of objects that the operator is not asked about: Amazon's operator has fields of its own, and a
-/// patch is only a part of an object. Helm has to fill in a template first.
-const OTHER_OBJECTS: [&str; 3] = [
+/// patch is only a part of an object. Helm has to fill in a template first. The question takes one object,
+/// and not the roles beside it.
+const OTHER_OBJECTS: [&str; 4] = [
+    "kind: ServiceAccount",
     "{{",
     "emrReleaseLabel",
     "spec:\n  jobManager:\n    replicas: 2\n  job:",
