@@ -248,6 +248,8 @@ struct DroppedLine<'a> {
     span: Span,
     /// What is wrong between key and value.
     sign: &'static str,
+    /// True if a character such as a no-break space follows the sign. CF015 replaces the finding then.
+    has_hidden_space: bool,
     repair: Edit,
 }
 
@@ -262,10 +264,12 @@ impl<'a> DroppedLine<'a> {
         } else {
             "write `: ` instead of `=`"
         };
+        let after_sign = text[key.len()..].chars().nth(1);
         Self {
             key,
             span,
             sign,
+            has_hidden_space: after_sign.is_some_and(|c| !c.is_ascii()),
             repair,
         }
     }
@@ -291,9 +295,10 @@ fn report_dropped_lines(
 
     // Important options are apart, because the edits of one finding are made together or not at all.
     while let Some(first) = unset.first() {
-        let (sign, severity) = (first.sign, unset_severity(first.key));
-        let is_same =
-            |line: &DroppedLine<'_>| line.sign == sign && unset_severity(line.key) == severity;
+        let mistake_of =
+            |line: &DroppedLine<'_>| (line.sign, line.has_hidden_space, unset_severity(line.key));
+        let (mistake, severity) = (mistake_of(first), unset_severity(first.key));
+        let is_same = |line: &DroppedLine<'_>| mistake_of(line) == mistake;
         let (mut same, others): (Vec<_>, Vec<_>) = unset.into_iter().partition(is_same);
 
         // With `: `, Flink would still ignore a key that is no option. The message names an option first.

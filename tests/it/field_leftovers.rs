@@ -465,3 +465,10 @@ fn a_class_for_high_availability_can_have_its_own_options() {
     assert_eq!(with_mode("com.harbour.EtcdFactory"), NONE);
     assert_eq!(with_mode("zookeeper"), ["error"]);
 }
+
+#[test]
+fn a_hidden_space_in_one_line_does_not_hide_a_missing_one_in_another() {
+    let text = "rest.port:\u{a0}9000\nparallelism.default:2\n";
+    assert_eq!(of_file("CF015", text).len(), 1);
+    assert_eq!(of_file("CF001", text), ["warning"]);
+}
