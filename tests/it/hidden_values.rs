@@ -295,3 +295,18 @@ fn mistakes_that_look_right() {
     }
     assert!(findings(YAML, "orders:\n- port: 8081\n").is_empty());
 }
+
+#[test]
+fn a_secret_in_an_argument_of_its_own_is_masked() {
+    let dir = tempfile::tempdir().expect("a directory");
+    for command in [
+        "jobmanager -Ds3.secret-key hushHUSH7",
+        "standalone-job input -D s3.secret-key hushHUSH7",
+        r#"["standalone-job", "--db.password", "hushHUSH7", "--fromSavepoint", "/s"]"#,
+    ] {
+        let text = format!("services:\n  main:\n    image: flink:1.20\n    command: {command}\n");
+        let shown = validate(dir.path(), "compose.yaml", &text, &[]).stdout;
+        assert!(shown.contains("******"), "{shown}");
+        assert!(!shown.contains("hushHUSH7"), "{shown}");
+    }
+}

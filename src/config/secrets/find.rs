@@ -16,6 +16,9 @@ const WITH_CONTAINERS: [&str; 4] = ["abfs", "abfss", "wasb", "wasbs"];
 /// Schemes of Flink's own addresses: `akka.tcp://flink@host`.
 const OF_FLINK: [&str; 4] = ["akka.tcp", "akka.ssl.tcp", "pekko.tcp", "pekko.ssl.tcp"];
 
+/// What stands between two arguments: in a command line, and in the lists of Flink and of YAML.
+const SEPARATORS: [u8; 3] = *b" ;,";
+
 /// Length in bytes. If a secret ends further from the start of its line, the rest of the line
 /// counts as secret, too.
 const MAX_LINE: usize = 8 * 1024;
@@ -23,8 +26,9 @@ const MAX_LINE: usize = 8 * 1024;
 /// The places of all secrets, in the order of the text.
 pub(super) fn secrets(text: &[u8]) -> Vec<Span> {
     let mut spans = forms::tokens(text);
-    // Each private key begins with dashes, and so does `--name`.
-    let has_dashes = memchr::memchr_iter(b'-', text).any(|at| text.get(at + 1) == Some(&b'-'));
+    // Each private key begins with dashes, and so do `--name` and `-Dname`.
+    let has_dashes =
+        memchr::memchr_iter(b'-', text).any(|at| matches!(text.get(at + 1), Some(b'-' | b'D')));
     if has_dashes {
         spans.extend(forms::private_keys(text));
     } else if memchr::memchr2(b'=', b':', text).is_none() {
@@ -39,8 +43,8 @@ pub(super) fn secrets(text: &[u8]) -> Vec<Span> {
         find_user_infos(text, colon, at, &mut spans);
     }
 
-    // Names. A blank or `;` is a sign only after `--name`.
-    let is_sign = |b: &u8| matches!(b, b'=' | b':') || has_dashes && matches!(b, b';' | b' ');
+    // Names. What separates arguments is a sign only after a flag.
+    let is_sign = |b: &u8| matches!(b, b'=' | b':') || has_dashes && SEPARATORS.contains(b);
     let mut unclosed = UnclosedQuotes::default();
     at = 0;
     while let Some(distance) = text[at..].iter().position(is_sign) {
@@ -184,13 +188,13 @@ fn is_user_info(scheme: &[u8], info: &[u8]) -> bool {
     port.len() < authority.len() && !is_port
 }
 
-/// The secret after a name and its sign, which is `=`, `:`, or after `--name` also a blank or the
-/// `;` of a list of arguments.
+/// The secret after a name and its sign, which is `=`, `:`, or after a flag also one of the
+/// [`SEPARATORS`].
 fn named_secret(text: &[u8], sign: usize, unclosed: &mut UnclosedQuotes) -> Option<Span> {
-    let is_option = b" ;".contains(&text[sign]);
+    let is_separator = SEPARATORS.contains(&text[sign]);
     let is_colon = text[sign] == b':';
-    let name_end = if is_option {
-        sign
+    let name_end = if is_separator {
+        run_back(text, sign, |b| b"\"'".contains(&b))
     } else {
         run_back(text, sign, |b| b" \t\"'\\".contains(&b))
     };
@@ -203,7 +207,7 @@ fn named_secret(text: &[u8], sign: usize, unclosed: &mut UnclosedQuotes) -> Opti
     let is_before_blank = next.is_none_or(|b| is_blank(*b));
     // An ACL of ZooKeeper: `digest:user:password`.
     let is_acl = name == "digest" && is_colon && !is_before_blank;
-    if is_option && !name.starts_with("--") || !(is_acl || is_sensitive(name)) {
+    if !(is_acl || is_sensitive(name)) || is_separator && !is_flag(name, &text[..name_start]) {
         return None;
     }
     if is_colon && is_port(&text[sign + 1..]) && is_host(name) {
@@ -228,6 +232,14 @@ fn named_secret(text: &[u8], sign: usize, unclosed: &mut UnclosedQuotes) -> Opti
         is_yaml: is_colon && is_before_blank,
     };
     Some(Span::new(value_start, value.end(text, unclosed)))
+}
+
+/// True for `--name` and `-Dname`, and for a name in the argument behind `-D`.
+fn is_flag(name: &str, before: &[u8]) -> bool {
+    let previous_end = run_back(before, before.len(), |b| {
+        SEPARATORS.contains(&b) || b"\"'".contains(&b)
+    });
+    name.starts_with("--") || name.starts_with("-D") || before[..previous_end].ends_with(b"-D")
 }
 
 /// The quotes that do not occur in the rest of the text. Searching for them again after each name

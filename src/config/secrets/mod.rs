@@ -102,7 +102,7 @@ mod tests {
     }
 
     /// Signs and words that mean something to the masker.
-    const PIECES: &str = "(password|://|: |=|\"|'|`|\\\\|\\{|\\}|,|;|@|--token| |a|ä|\n|Cookie|\\*|\\|\n|\\.\\.\\.|/|:80){0,12}";
+    const PIECES: &str = "(password|://|: |=|\"|'|`|\\\\|\\{|\\}|,|;|@|--token|-D| |a|ä|\n|Cookie|\\*|\\|\n|\\.\\.\\.|/|:80){0,12}";
 
     #[test]
     fn values_and_parts_of_values() {
@@ -112,6 +112,12 @@ mod tests {
             (
                 "-Djavax.net.ssl.keyStorePassword=changeit -Dx=y",
                 "-Djavax.net.ssl.keyStorePassword=****** -Dx=y",
+            ),
+            ("x -Ds3.secret-key abc y", "x -Ds3.secret-key ****** y"),
+            ("x -D s3.secret-key abc y", "x -D s3.secret-key ****** y"),
+            (
+                r#"["--db.password", "a b", "-D", "s3.secret-key","c", "y"]"#,
+                r#"["--db.password", ******, "-D", "s3.secret-key",******, "y"]"#,
             ),
             ("http://u:p@h/x", "http://******@h/x"),
             ("[{password: x}, y]", "[{password: ******}, y]"),
