@@ -47,7 +47,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         if let FaultKind::HiddenJars { directory } = &fault.kind {
             let message = format!(
-                "{directory} hides the jars in /opt/flink/lib, and has no flink-dist: Flink does not start"
+                "{directory} hides the jars in /opt/flink/lib, and is missing or has no flink-dist: Flink does not start"
             );
             findings
                 .at(Severity::Error, fault.place, message)

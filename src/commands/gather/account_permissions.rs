@@ -1,7 +1,8 @@
 //! Searches a project for the roles and bindings of the JobManager's service account.
 
 use super::file_text::{FileText, LoadedConfigs};
-use super::files_around::{SKIPPED_DIRECTORIES, is_script, is_yaml};
+use super::files_around::{is_script, is_yaml};
+use super::project_files::ProjectFiles;
 use super::related_files::Cache;
 use crate::config::decode;
 use crate::config::manifest::AccessRules;
@@ -13,7 +14,6 @@ use std::path::{Path, PathBuf};
 const OPERATOR_ACCOUNTS: [&str; 2] = ["flink", "flink-operator"];
 
 /// In a larger project, fctl does not look for bindings.
-const MOST_ENTRIES: usize = 20_000;
 const MOST_BYTES: u64 = 30_000_000;
 
 /// For a file that the user names, the search begins at most this many directories above its own.
@@ -81,32 +81,23 @@ fn scope_of(path: &Path, bounds: &Bounds) -> Option<Scope> {
 
 /// `None` if the project is too large, or if one of its files cannot be read.
 fn read_rules(scope: &Scope) -> Option<AccessRules> {
-    let (Scope::Tree(top) | Scope::Directory(top)) = scope;
+    let project = match scope {
+        Scope::Tree(top) => ProjectFiles::below(top),
+        Scope::Directory(directory) => ProjectFiles::directly_in(directory),
+    };
+    if !project.is_complete {
+        return None;
+    }
+
     let mut rules = AccessRules::default();
-    let mut directories = vec![top.clone()];
-    let (mut entry_count, mut total_bytes) = (0, 0_u64);
-
-    while let Some(directory) = directories.pop() {
-        for entry in std::fs::read_dir(directory).ok()? {
-            let entry = entry.ok()?;
-            // This follows no link, which could lead to a file that must not be read.
-            let (path, kind) = (entry.path(), entry.file_type().ok()?);
-            let is_read = kind.is_file() && (is_yaml(&path) || can_create_binding(&path));
-            entry_count += 1;
-            if is_read {
-                total_bytes = total_bytes.saturating_add(entry.metadata().ok()?.len());
-            }
-            if entry_count > MOST_ENTRIES || total_bytes > MOST_BYTES {
-                return None;
-            }
-
-            let is_skipped = SKIPPED_DIRECTORIES.iter().any(|name| path.ends_with(name));
-            if is_read {
-                add_file(&mut rules, &path)?;
-            } else if kind.is_dir() && !is_skipped && matches!(scope, Scope::Tree(_)) {
-                directories.push(path);
-            }
+    let mut total_bytes = 0_u64;
+    let files = project.files.iter();
+    for path in files.filter(|path| is_yaml(path) || can_create_binding(path)) {
+        total_bytes = total_bytes.saturating_add(path.metadata().ok()?.len());
+        if total_bytes > MOST_BYTES {
+            return None;
         }
+        add_file(&mut rules, path)?;
     }
     Some(rules)
 }

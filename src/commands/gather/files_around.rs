@@ -6,9 +6,6 @@ use crate::config::manifest::{contains_any, file_name};
 use crate::io::Bounds;
 use std::path::{Path, PathBuf};
 
-/// Directories that contain no files of the project.
-pub(super) const SKIPPED_DIRECTORIES: [&str; 4] = [".git", "node_modules", "target", ".venv"];
-
 /// At most this many files of a directory are read.
 const MOST_FILES: usize = 100;
 

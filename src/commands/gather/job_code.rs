@@ -3,15 +3,14 @@
 use super::assessed::LoadedConfig;
 use super::containers::read_text;
 use super::file_text::LoadedConfigs;
+use super::project_files::ProjectFiles;
 use super::related_files::Cache;
 use crate::flink::options;
 use crate::io::ConfigFile;
 use std::cell::LazyCell;
-use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 
-/// The search ends after so many entries of directories, or after so many files with code.
-const MOST_ENTRIES: usize = 5_000;
+/// The search ends after so many files with code.
 const MOST_FILES: usize = 500;
 
 /// The root of the repository can be this many directories above that of the configuration.
@@ -20,7 +19,7 @@ const MOST_LEVELS: usize = 3;
 const EXTENSIONS: [&str; 5] = ["java", "kt", "py", "scala", "sql"];
 
 /// Directories with the code of other people, or with copies.
-const FOREIGN_DIRECTORIES: [&str; 5] = ["node_modules", "site-packages", "target", "test", "venv"];
+const FOREIGN_DIRECTORIES: [&str; 3] = ["site-packages", "test", "venv"];
 
 /// How jobs turn checkpoints on: in Java and Scala, in Python, and in SQL.
 const TURNS_ON: [&str; 3] = [
@@ -63,7 +62,7 @@ fn repository_root(file: &ConfigFile) -> Option<PathBuf> {
 fn has_checkpointing_job(root: PathBuf) -> bool {
     static KNOWN: Cache<PathBuf, bool> = Cache::new();
     *KNOWN.get(root.clone(), || {
-        let files = code_files(root);
+        let files = code_files(&root);
         let mut texts = files.iter().filter_map(|path| read_text(path));
         texts.any(|text| text.lines().any(turns_checkpoints_on))
     })
@@ -76,33 +75,15 @@ fn turns_checkpoints_on(line: &str) -> bool {
     !is_comment && TURNS_ON.iter().any(|call| line.contains(call))
 }
 
-/// The files with code below a directory, the nearest first. Links are not followed.
-fn code_files(root: PathBuf) -> Vec<PathBuf> {
-    let mut files = Vec::new();
-    let mut directories = VecDeque::from([root]);
-    let mut room = MOST_ENTRIES;
-
-    while let Some(directory) = directories.pop_front().filter(|_| room > 0) {
-        let entries = std::fs::read_dir(directory).into_iter().flatten().flatten();
-        let mut entries: Vec<_> = entries.take(room).collect();
-        entries.sort_by_key(std::fs::DirEntry::file_name);
-        room -= entries.len();
-
-        for entry in entries {
-            let (name, path) = (entry.file_name(), entry.path());
-            let name = name.to_string_lossy();
-            let extension = path.extension().unwrap_or_default();
-            if name.starts_with('.') || FOREIGN_DIRECTORIES.contains(&&*name) {
-                continue;
-            }
-            if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
-                directories.push_back(path);
-            } else if EXTENSIONS.iter().any(|known| extension == *known) {
-                files.push(path);
-            }
-        }
-    }
-
-    files.truncate(MOST_FILES);
-    files
+/// The files with code below a directory, the nearest first.
+fn code_files(root: &Path) -> Vec<PathBuf> {
+    let is_own_code = |path: &PathBuf| {
+        let extension = path.extension().unwrap_or_default();
+        let parts = path.strip_prefix(root).unwrap_or(path).iter();
+        let mut names = parts.map(|name| name.to_string_lossy());
+        EXTENSIONS.iter().any(|known| extension == *known)
+            && !names.any(|name| name.starts_with('.') || FOREIGN_DIRECTORIES.contains(&&*name))
+    };
+    let files = ProjectFiles::below(root).files.into_iter();
+    files.filter(is_own_code).take(MOST_FILES).collect()
 }

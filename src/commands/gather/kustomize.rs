@@ -4,15 +4,13 @@
 use super::file_text::FileText;
 use super::helmfile::join;
 use crate::config::decode;
+use crate::config::manifest::Patches;
 use crate::config::yaml::document::{Part, documents};
 use crate::io::Bounds;
 use std::path::{Path, PathBuf};
 
 /// The names that kustomize looks for.
 const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-
-/// The fields that list patches.
-const PATCHES: [&str; 3] = ["patches", "patchesStrategicMerge", "patchesJson6902"];
 
 /// The fields that list files and directories with objects.
 pub(super) const RESOURCES: [&str; 3] = ["resources", "bases", "components"];
@@ -48,7 +46,9 @@ fn names_patch(kustomization: &str, directory: &Path, path: &Path) -> bool {
     };
     let mut documents = documents(kustomization).filter_map(|(_, document)| document.ok());
     documents.any(|document| {
-        let lists = PATCHES.iter().filter_map(|key| document.root()?.get(key));
+        let lists = Patches::FIELDS
+            .iter()
+            .filter_map(|key| document.root()?.get(key));
         lists.flat_map(Part::items).any(is_this_file)
     })
 }

@@ -37,6 +37,7 @@ mod neighbours;
 pub(crate) mod operator_start_points;
 mod overlays;
 mod project;
+mod project_files;
 pub(crate) mod read_store;
 mod readers;
 mod related_files;

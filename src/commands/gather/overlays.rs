@@ -1,16 +1,16 @@
 //! Searches a project for the overlays of kustomize that patch the objects of a manifest.
 
 use super::file_text::{FileText, LoadedConfigs};
-use super::files_around::SKIPPED_DIRECTORIES;
 use super::helmfile::join;
 use super::kustomize::{self, read_kustomization};
+use super::project_files::ProjectFiles;
 use super::related_files::{self, Cache};
 use crate::config::decode;
 use crate::config::manifest::Patches;
 use crate::flink::target::Completeness;
 use crate::io::Bounds;
 use std::cell::Cell;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 /// The kustomization that lists a manifest is in one of this many directories above the file.
@@ -20,9 +20,6 @@ const MOST_LEVELS: usize = 3;
 /// a searched directory, and elsewhere.
 const MOST_LEVELS_IN_PROJECT: usize = 5;
 const MOST_LEVELS_ELSEWHERE: usize = 2;
-
-/// The search ends after this many files and directories.
-const MOST_ENTRIES: usize = 20_000;
 
 /// After this many bytes of patches, no further ones are read.
 const MOST_PATCH_BYTES: usize = 20_000_000;
@@ -99,22 +96,9 @@ impl Overlays {
     /// Reads the kustomizations in and below a directory, those near to it first.
     fn read(top: &Path, bounds: &Bounds) -> Self {
         let mut overlays = Self::default();
-        let mut directories = VecDeque::from([top.to_owned()]);
-        let mut entry_count = 0;
         let patch_bytes = Cell::new(0);
-
-        while let Some(directory) = directories.pop_front() {
+        for directory in ProjectFiles::below(top).directories {
             overlays.add(&directory, bounds, &patch_bytes);
-            let entries = std::fs::read_dir(&directory).into_iter().flatten();
-            for entry in entries.flatten().take(MOST_ENTRIES - entry_count) {
-                entry_count += 1;
-                // This follows no link, which could lead to a file that must not be read.
-                let is_directory = entry.file_type().is_ok_and(|kind| kind.is_dir());
-                let path = entry.path();
-                if is_directory && !SKIPPED_DIRECTORIES.iter().any(|name| path.ends_with(name)) {
-                    directories.push_back(path);
-                }
-            }
         }
         overlays
     }

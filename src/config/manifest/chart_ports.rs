@@ -2,6 +2,7 @@
 
 use super::container_fault::{ContainerFault, FaultKind, ServiceFault};
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
+use super::job_manager_address::ADDRESS;
 use super::link_related::link_related;
 use super::probe::ClosedPort;
 use super::process::ConfigSource;
@@ -13,7 +14,6 @@ use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 
 const FILE_KEY: &str = "flink-conf.yaml: |";
-const ADDRESS: &str = "jobmanager.rpc.address";
 
 /// The templates of a larger chart are not compared.
 const MOST_CHART_BYTES: usize = 2_000_000;

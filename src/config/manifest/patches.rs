@@ -82,6 +82,9 @@ pub struct Patches {
 }
 
 impl Patches {
+    /// The fields of a kustomization that list patches.
+    pub const FIELDS: [&str; 3] = ["patches", "patchesStrategicMerge", "patchesJson6902"];
+
     /// Reads a `kustomization.yaml`. `read_file` returns the text of a file that it names.
     pub fn read(kustomization: &str, read_file: &dyn Fn(&str) -> Option<String>) -> Self {
         let mut patches = Self::default();
@@ -95,7 +98,7 @@ impl Patches {
             items.take(MOST_ITEMS)
         };
 
-        for key in ["patches", "patchesStrategicMerge", "patchesJson6902"] {
+        for key in Self::FIELDS {
             for patch in list(key) {
                 patches.add_patch(patch, read_file);
             }

@@ -6,6 +6,7 @@
 use super::arguments::Role;
 use super::container_fault::{ContainerFault, FaultKind, ServiceFault};
 use super::embedded_config::EmbeddedConfig;
+use super::job_manager_address::ADDRESS;
 use super::object::Object;
 use super::object_name::ObjectName;
 use super::placed_text::PlacedText;
@@ -14,7 +15,6 @@ use super::service::{Network, Pod, Service};
 use crate::config::entries::{Config, Origin};
 use crate::config::source::Span;
 
-const ADDRESS: &str = "jobmanager.rpc.address";
 const RPC_PORT: &str = "jobmanager.rpc.port";
 const BLOB_PORT: &str = "blob.server.port";
 

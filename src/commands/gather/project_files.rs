@@ -1,0 +1,73 @@
+//! Lists the files of a project, within a limit.
+
+use std::collections::VecDeque;
+use std::fs::DirEntry;
+use std::path::{Path, PathBuf};
+
+/// Directories that contain no files of the project.
+const SKIPPED_DIRECTORIES: [&str; 4] = [".git", "node_modules", "target", ".venv"];
+
+/// The listing ends after this many files and directories.
+const MOST_ENTRIES: usize = 20_000;
+
+/// What is in and below a directory, the nearest first. Links are left out, because they could lead
+/// to a file that must not be read.
+pub(super) struct ProjectFiles {
+    pub(super) files: Vec<PathBuf>,
+    /// Begins with the directory itself.
+    pub(super) directories: Vec<PathBuf>,
+    /// False if the project is too large, or if one of its directories cannot be read.
+    pub(super) is_complete: bool,
+}
+
+impl ProjectFiles {
+    /// Lists a directory with all directories below it.
+    pub(super) fn below(top: &Path) -> Self {
+        Self::list(top, |directory| {
+            !SKIPPED_DIRECTORIES
+                .iter()
+                .any(|name| directory.ends_with(name))
+        })
+    }
+
+    /// Lists a directory without those below it.
+    pub(super) fn directly_in(directory: &Path) -> Self {
+        Self::list(directory, |_| false)
+    }
+
+    fn list(top: &Path, is_entered: fn(&Path) -> bool) -> Self {
+        let mut project = Self {
+            files: Vec::new(),
+            directories: Vec::new(),
+            is_complete: true,
+        };
+        let mut waiting = VecDeque::from([top.to_owned()]);
+        let mut room = MOST_ENTRIES;
+
+        while let Some(directory) = waiting.pop_front() {
+            let entries = sorted_entries(&directory, room);
+            room = room.saturating_sub(entries.as_ref().map_or(0, Vec::len));
+            project.is_complete &= entries.is_some() && room > 0;
+
+            for entry in entries.into_iter().flatten() {
+                match (entry.file_type(), entry.path()) {
+                    (Ok(kind), path) if kind.is_file() => project.files.push(path),
+                    (Ok(kind), path) if kind.is_dir() && is_entered(&path) => {
+                        waiting.push_back(path);
+                    }
+                    (kind, _) => project.is_complete &= kind.is_ok(),
+                }
+            }
+            project.directories.push(directory);
+        }
+        project
+    }
+}
+
+/// At most `limit` entries of a directory. `None` if it cannot be read.
+fn sorted_entries(directory: &Path, limit: usize) -> Option<Vec<DirEntry>> {
+    let entries = std::fs::read_dir(directory).ok()?.take(limit);
+    let mut entries = entries.collect::<Result<Vec<_>, _>>().ok()?;
+    entries.sort_by_cached_key(DirEntry::file_name);
+    Some(entries)
+}
