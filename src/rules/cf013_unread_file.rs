@@ -22,8 +22,9 @@ such a version, or because Flink looks in another directory. The rule also repor
 the `flink-conf.yaml` of Flink 2, and one that mounts a file that its Git repository does not have.
 
 In a recursive search, fctl also reports a file that no container gets, if a compose file in its directory or above starts
-Flink with Flink's own image, with that of Stateful Functions, or with one that is built from them. The other findings of
-this file are then infos, apart from secrets. Name the file to check it fully.
+Flink with Flink's own image, with that of Stateful Functions, or with one that is built from them. If the compose file sets
+options itself, this is only a warning if high availability, checkpoints or a state backend are lost. The other findings of
+this file are infos, apart from secrets. Name the file to check it fully.
 
 ## Why it matters
 Changes in the wrong file have no effect, and there is no warning. After an upgrade to 2.0, a cluster with only

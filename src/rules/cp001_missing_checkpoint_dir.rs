@@ -2,6 +2,7 @@
 
 use super::keys::{advised_name, shared_directory};
 use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::Object;
 use crate::flink::options;
 use crate::report::Severity;
 
@@ -13,7 +14,8 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 `execution.checkpointing.interval` without `execution.checkpointing.dir` (`state.checkpoints.dir` up to 1.19). Not
-reported if the checkpoint storage is set, or if CP008 reports the state backend.
+reported if the checkpoint storage is set, or if CP008 reports the state backend. An info if the code of a job in
+the same repository chooses the storage, and for a FlinkDeployment with `upgradeMode: stateless`.
 
 ## Why it matters
 Flink then keeps checkpoints in the memory of the JobManager, which accepts at most 5 MB of each state. A job whose
@@ -58,7 +60,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let name = advised_name(subject, options::CHECKPOINTS);
     findings
         .entry(
-            Severity::Warning,
+            severity(subject),
             entry,
             "no checkpoint directory is set: the JobManager keeps checkpoints in memory, and they fail if a state is above 5 MB",
         )
@@ -68,6 +70,17 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             "set `{name}: {}`, or another directory that every process can reach",
             shared_directory(subject, "checkpoints")
         ));
+}
+
+/// An info if a job can have a directory of its own, or if its state is given up with each upgrade.
+fn severity(subject: &Subject<'_>) -> Severity {
+    let deployment = subject.flink_deployment();
+    let upgrade_mode = deployment.and_then(Object::meant_upgrade_mode);
+    if subject.target.started.has_job_with_storage || upgrade_mode == Some("stateless") {
+        Severity::Info
+    } else {
+        Severity::Warning
+    }
 }
 
 /// True if CP005 or CP008 says why there are no checkpoints in files.

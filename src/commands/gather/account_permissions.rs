@@ -1,9 +1,9 @@
 //! Searches a project for the roles and bindings of the JobManager's service account.
 
+use super::cache::Cache;
 use super::file_text::{FileText, LoadedConfigs};
 use super::files_around::{is_script, is_yaml};
 use super::project_files::ProjectFiles;
-use super::related_files::Cache;
 use crate::config::decode;
 use crate::config::manifest::AccessRules;
 use crate::flink::target::Completeness;

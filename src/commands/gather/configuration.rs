@@ -112,7 +112,7 @@ pub(crate) fn load_configs(
         loaded.target.discovery = leftover::discovery(file, loaded);
     }
     if options.uses_readers {
-        job_code::find_checkpointing_job(file, &mut configs);
+        job_code::add_job_code(file, &mut configs);
     }
     Ok(configs)
 }

@@ -3,6 +3,7 @@
 
 use super::built_service;
 use super::directory_names::{DirectoryNames, is_dockerfile_name, is_resource};
+use super::project_files::root_above;
 use crate::config::decode;
 use crate::config::dockerfile::{self, BuiltImage, GivenFile};
 use crate::config::manifest::{
@@ -129,8 +130,10 @@ pub(super) struct MountedFile {
 #[derive(Debug, Default)]
 pub(super) struct DirectoryContainers {
     pub(super) containers: Vec<Rc<DescribedContainer>>,
-    /// For each file of the host, the containers that get it. They include those of a compose file in
-    /// `docker` or a similar directory below this one, if the file is outside of that directory.
+    /// The services of the compose files in `docker` or a similar directory below this one.
+    pub(super) containers_below: Vec<Rc<DescribedContainer>>,
+    /// For each file of the host, the containers that get it. They include those below, if the file is
+    /// outside of their directory.
     by_file: HashMap<PathBuf, Vec<Rc<DescribedContainer>>>,
     /// The file of Maven, Gradle or sbt.
     pub(super) build_file: Option<PathBuf>,
@@ -222,14 +225,15 @@ fn read_directory(directory: &Path, bounds: &Bounds) -> DirectoryContainers {
         is_for_all: metadata.is_ok_and(|metadata| metadata.mode() & 0o1000 != 0),
         ..DirectoryContainers::default()
     };
-    for container in service_containers(directory, &names) {
+    for container in service_containers(directory, &names, bounds) {
         found.add(container);
     }
     for below in names.compose_directories(directory) {
         let is_outside = |file: &&MountedFile| !file.host_path.starts_with(&below);
-        for container in service_containers(&below, &DirectoryNames::read(&below)) {
+        for container in service_containers(&below, &DirectoryNames::read(&below), bounds) {
             let container = Rc::new(container);
             found.add_files(&container, container.config_files.iter().filter(is_outside));
+            found.containers_below.push(container);
         }
     }
 
@@ -254,7 +258,11 @@ fn read_directory(directory: &Path, bounds: &Bounds) -> DirectoryContainers {
 }
 
 /// The services of the compose files in a directory.
-fn service_containers(directory: &Path, names: &DirectoryNames) -> Vec<DescribedContainer> {
+fn service_containers(
+    directory: &Path,
+    names: &DirectoryNames,
+    bounds: &Bounds,
+) -> Vec<DescribedContainer> {
     let mut containers = Vec::new();
     for name in &names.compose_files {
         let path = directory.join(name);
@@ -265,7 +273,7 @@ fn service_containers(directory: &Path, names: &DirectoryNames) -> Vec<Described
         let text =
             read_text(&path).filter(|text| text.contains("services") && may_start_flink(text));
         let services = read_services(text.as_deref().unwrap_or("")).into_iter();
-        containers.extend(services.map(|service| service_container(&path, service)));
+        containers.extend(services.map(|service| service_container(&path, service, bounds)));
     }
     containers
 }
@@ -307,10 +315,14 @@ pub(super) fn read_text(path: &Path) -> Option<String> {
 }
 
 /// The container of a service, with the files that its Dockerfile copies.
-fn service_container(path: &Path, mut service: ComposeService) -> DescribedContainer {
+fn service_container(
+    path: &Path,
+    mut service: ComposeService,
+    bounds: &Bounds,
+) -> DescribedContainer {
     let directory = path.parent().unwrap_or(Path::new("/"));
     let built = service.build.as_ref().and_then(|build| {
-        let (dockerfile, image) = read_build(directory, build)?;
+        let (dockerfile, image) = read_build(directory, build, bounds)?;
         let context = normalized(&directory.join(&build.context));
         Some((dockerfile, context, image))
     });
@@ -372,11 +384,20 @@ fn service_container(path: &Path, mut service: ComposeService) -> DescribedConta
     }
 }
 
-/// The Dockerfile of a service. It must have a usual name, and be below the compose file.
-fn read_build(directory: &Path, build: &ComposeBuild) -> Option<(PathBuf, BuiltImage)> {
+/// The Dockerfile of a service. It must have a usual name, and be below the compose file or in the
+/// same repository.
+fn read_build(
+    directory: &Path,
+    build: &ComposeBuild,
+    bounds: &Bounds,
+) -> Option<(PathBuf, BuiltImage)> {
     let path = normalized(&directory.join(&build.context).join(&build.dockerfile));
     let has_usual_name = is_dockerfile_name(path.file_name()?.to_str()?);
-    if !has_usual_name || !path.starts_with(directory) {
+    let is_in_repository = || {
+        let root = root_above(directory, bounds);
+        root.is_some_and(|root| path.starts_with(root))
+    };
+    if !has_usual_name || !path.starts_with(directory) && !is_in_repository() {
         return None;
     }
     let image = dockerfile::read(&read_text(&path)?, build.target.as_deref(), &build.args)?;

@@ -5,12 +5,13 @@ use super::assessed::{LoadOptions, LoadedConfig, build_target, overlay};
 use super::containers::config_names;
 use super::embedded_version::{RunningImage, choose, first_newer_version};
 use super::env_file;
+use super::project_image::base_image;
 use super::readers::{ServiceFile, find_built_service, has_old_file};
 use crate::advice::Advice;
 use crate::cli::shared::TargetArgs;
 use crate::config::manifest::{
-    ConfigSource, EmbeddedConfig, EnvFile, Form, ImageVersion, Manifest, StartedProcesses,
-    remove_comments,
+    ConfigSource, EmbeddedConfig, EnvFile, Form, ImageMaker, ImageVersion, Manifest,
+    StartedProcesses, remove_comments,
 };
 use crate::config::{Config, Load, NoteKind, Reader, Source};
 use crate::error::Error;
@@ -148,10 +149,24 @@ fn running_image(
         .filter(|_| options.uses_readers)
         .and_then(|service| find_built_service(file, service));
 
-    match built_container {
-        Some(container) => RunningImage::built(&container),
-        None => RunningImage::named(inner.image.as_ref().or(common_image)),
+    if let Some(container) = built_container {
+        return RunningImage::built(&container);
     }
+
+    let named_image = inner.image.as_ref().or(common_image);
+    let mut processes = inner.started.processes.iter();
+    let has_own_image = !inner.started.processes.is_empty()
+        && processes.all(|process| process.image_maker == ImageMaker::Other);
+    // `fctl.toml` says more than a Dockerfile that only may be the right one.
+    let is_unknown = named_image.is_none() && options.agreed().is_none();
+    if is_unknown
+        && has_own_image
+        && options.uses_readers
+        && let Some(base) = base_image(file)
+    {
+        return RunningImage::based_on(base);
+    }
+    RunningImage::named(named_image)
 }
 
 /// Corrects what is known about a container that mounts a single file of the configuration: it has the

@@ -1,6 +1,7 @@
 //! The Flink version of a configuration inside of another file, and how that version reads it.
 
 use super::containers::DescribedContainer;
+use super::project_image::BaseImage;
 use crate::cli::shared::TargetArgs;
 use crate::config::Reader;
 use crate::config::manifest::{ConfigSource, EmbeddedConfig, Form, ImageVersion, StartedProcesses};
@@ -49,6 +50,14 @@ impl RunningImage {
         Self {
             version: container.version(),
             image: container.image.clone(),
+        }
+    }
+
+    /// An image that the repository builds under a name without a version.
+    pub(super) fn based_on(base: BaseImage) -> Self {
+        Self {
+            version: detected_version(&base.image, &format!(" in {}", base.dockerfile)),
+            image: Some(base.image),
         }
     }
 
@@ -126,7 +135,11 @@ pub(super) fn choose(
         .or_else(|| declared_version(inner))
         .or_else(|| running.version_or(agreed));
 
+    let is_flink_2 = known
+        .as_ref()
+        .is_some_and(|(version, _)| *version >= Version::V2_0);
     let kind = match inner.form {
+        Form::File(Reader::Legacy) if is_flink_2 && is_renamed(&inner.started) => FileName::Yaml,
         Form::File(Reader::Legacy) => FileName::Legacy,
         Form::File(Reader::Yaml) => FileName::Yaml,
         Form::Map | Form::Appended | Form::Text(_) => {
@@ -137,6 +150,15 @@ pub(super) fn choose(
         .map_err(|reason| Error::path(&inner.name, reason, ""))?;
     running.correct(&mut choice, &inner.started);
     Ok(choice)
+}
+
+/// True if each container mounts the file as `config.yaml`, whatever its name in the ConfigMap is.
+fn is_renamed(started: &StartedProcesses) -> bool {
+    let mut names = started
+        .processes
+        .iter()
+        .map(|process| process.only_mounted_file());
+    !started.processes.is_empty() && names.all(|name| name == Some("config.yaml"))
 }
 
 /// How Flink reads options that another program writes into its file.

@@ -112,7 +112,20 @@ fn find_version(
     known_version(&exact_neighbours(text), args)
         .or_else(|| options.agreed())
         .or_else(|| readers.version())
+        .or_else(|| directory_version(readers.real_path.as_deref()?))
         .or_else(of_jobs)
+}
+
+/// The version of `flink-1.17.2/conf/flink-conf.yaml`: people keep the directory of the download.
+fn directory_version(path: &Path) -> Option<(Version, FactSource)> {
+    let directory = path.parent().filter(|parent| parent.ends_with("conf"))?;
+    let name = directory.parent()?.file_name()?.to_str()?;
+    let number = name.strip_prefix("flink-")?;
+    let is_release =
+        number.split('.').count() == 3 && number.bytes().all(|b| b.is_ascii_digit() || b == b'.');
+
+    let version = NamedVersion::read(number).filter(|_| is_release)?;
+    version.checked_version(FactSource::Detected(format!("the directory {name}")))
 }
 
 /// Fails if fctl cannot tell what Flink loads.

@@ -1,10 +1,10 @@
 //! Looks into the source code of the jobs around a configuration.
 
 use super::assessed::LoadedConfig;
+use super::cache::Cache;
 use super::containers::read_text;
 use super::file_text::LoadedConfigs;
-use super::project_files::ProjectFiles;
-use super::related_files::Cache;
+use super::project_files::{ProjectFiles, repository_root};
 use crate::flink::options;
 use crate::io::ConfigFile;
 use std::cell::LazyCell;
@@ -12,9 +12,6 @@ use std::path::{Path, PathBuf};
 
 /// The search ends after so many files with code.
 const MOST_FILES: usize = 500;
-
-/// The root of the repository can be this many directories above that of the configuration.
-const MOST_LEVELS: usize = 3;
 
 const EXTENSIONS: [&str; 5] = ["java", "kt", "py", "scala", "sql"];
 
@@ -28,16 +25,35 @@ const TURNS_ON: [&str; 3] = [
     options::INTERVAL,
 ];
 
-/// Notes whether a job turns checkpoints on. Reading code takes long, so fctl does it only where the answer
-/// matters: for containers that have a local directory for checkpoints, but no interval.
-pub(super) fn find_checkpointing_job(file: &ConfigFile, configs: &mut LoadedConfigs) {
-    let has_job = LazyCell::new(|| repository_root(file).is_some_and(has_checkpointing_job));
+/// How jobs choose the place of their checkpoints.
+const SETS_STORAGE: [&str; 6] = [
+    ".setCheckpointStorage(",
+    ".set_checkpoint_storage",
+    "FsStateBackend(",
+    "CHECKPOINTS_DIRECTORY",
+    options::CHECKPOINTS[0],
+    options::CHECKPOINTS[1],
+];
+
+/// What some job of a repository does.
+#[derive(Default, Clone, Copy)]
+struct JobCode {
+    turns_checkpoints_on: bool,
+    sets_storage: bool,
+}
+
+/// Notes what jobs do about checkpoints. Reading code takes long, so fctl does it only where the answer
+/// matters: if a configuration has an interval without a directory, or a local directory without an interval.
+pub(super) fn add_job_code(file: &ConfigFile, configs: &mut LoadedConfigs) {
+    let code = LazyCell::new(|| repository_root(file).map(read_code).unwrap_or_default());
     for loaded in configs.iter_mut().flatten() {
-        loaded.target.started.has_checkpointing_job = depends_on_jobs(loaded) && *has_job;
+        loaded.target.started.has_checkpointing_job =
+            lacks_interval(loaded) && code.turns_checkpoints_on;
+        loaded.target.started.has_job_with_storage = lacks_directory(loaded) && code.sets_storage;
     }
 }
 
-fn depends_on_jobs(loaded: &LoadedConfig) -> bool {
+fn lacks_interval(loaded: &LoadedConfig) -> bool {
     let mut processes = loaded.target.started.processes.iter();
     let is_in_compose = processes.any(|process| process.service.is_some());
     let has_local_directory = || {
@@ -47,32 +63,35 @@ fn depends_on_jobs(loaded: &LoadedConfig) -> bool {
     is_in_compose && !loaded.settings.checkpointing.is_on && has_local_directory()
 }
 
-/// The root of the repository of a file. Without `.git`, a search takes the directory of the file.
-fn repository_root(file: &ConfigFile) -> Option<PathBuf> {
-    let path = file.bounds.real_path(Path::new(&file.given))?;
-    let levels = path.ancestors().skip(1).take(1 + MOST_LEVELS);
-    let mut levels = levels.filter(|level| file.bounds.contain_real_path(level));
-
-    let repository = levels.clone().find(|level| level.join(".git").exists());
-    let nearest = || levels.next().filter(|_| file.bounds.is_search());
-    repository.or_else(nearest).map(Path::to_owned)
+fn lacks_directory(loaded: &LoadedConfig) -> bool {
+    let mut names = options::CHECKPOINTS.iter();
+    loaded.settings.checkpointing.is_on && names.all(|name| loaded.config.get(name).is_none())
 }
 
-/// Reads the code of a repository once for all of its compose files.
-fn has_checkpointing_job(root: PathBuf) -> bool {
-    static KNOWN: Cache<PathBuf, bool> = Cache::new();
+/// Reads the code of a repository once for all of its configurations.
+fn read_code(root: PathBuf) -> JobCode {
+    static KNOWN: Cache<PathBuf, JobCode> = Cache::new();
     *KNOWN.get(root.clone(), || {
-        let files = code_files(&root);
-        let mut texts = files.iter().filter_map(|path| read_text(path));
-        texts.any(|text| text.lines().any(turns_checkpoints_on))
+        let mut code = JobCode::default();
+        for text in code_files(&root).iter().filter_map(|path| read_text(path)) {
+            code.turns_checkpoints_on |= has_any(&text, &TURNS_ON);
+            code.sets_storage |= has_any(&text, &SETS_STORAGE);
+        }
+        code
     })
 }
 
-fn turns_checkpoints_on(line: &str) -> bool {
-    let is_comment = ["//", "#", "--", "*", "/*"]
-        .iter()
-        .any(|start| line.trim_start().starts_with(start));
-    !is_comment && TURNS_ON.iter().any(|call| line.contains(call))
+/// True if a line that is no comment has one of the calls.
+fn has_any(text: &str, calls: &[&str]) -> bool {
+    let is_comment = |line: &str| {
+        let mut starts = ["//", "#", "--", "*", "/*"].iter();
+        starts.any(|start| line.trim_start().starts_with(start))
+    };
+    let mut present = calls.iter().filter(|call| text.contains(**call));
+    present.any(|call| {
+        text.lines()
+            .any(|line| line.contains(call) && !is_comment(line))
+    })
 }
 
 /// The files with code below a directory, the nearest first.

@@ -1,10 +1,11 @@
 //! Searches a project for the overlays of kustomize that patch the objects of a manifest.
 
+use super::cache::Cache;
 use super::file_text::{FileText, LoadedConfigs};
 use super::helmfile::join;
 use super::kustomize::{self, read_kustomization};
 use super::project_files::ProjectFiles;
-use super::related_files::{self, Cache};
+use super::related_files;
 use crate::config::decode;
 use crate::config::manifest::Patches;
 use crate::flink::target::Completeness;

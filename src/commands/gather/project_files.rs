@@ -1,5 +1,6 @@
 //! Lists the files of a project, within a limit.
 
+use crate::io::{Bounds, ConfigFile};
 use std::collections::VecDeque;
 use std::fs::DirEntry;
 use std::path::{Path, PathBuf};
@@ -9,6 +10,24 @@ const SKIPPED_DIRECTORIES: [&str; 4] = [".git", "node_modules", "target", ".venv
 
 /// The listing ends after this many files and directories.
 const MOST_ENTRIES: usize = 20_000;
+
+/// The root of the repository can be this many directories above that of the configuration.
+const MOST_LEVELS: usize = 3;
+
+/// The root of the repository of a file. Without `.git`, a search takes the directory of the file.
+pub(super) fn repository_root(file: &ConfigFile) -> Option<PathBuf> {
+    let path = file.bounds.real_path(Path::new(&file.given))?;
+    let directory = path.parent()?;
+    let is_searched = file.bounds.is_search() && file.bounds.contain_real_path(directory);
+    let root = root_above(directory, &file.bounds).or(is_searched.then_some(directory));
+    root.map(Path::to_owned)
+}
+
+/// The nearest directory with `.git`, from `directory` up. `directory` is a path without links.
+pub(super) fn root_above<'a>(directory: &'a Path, bounds: &Bounds) -> Option<&'a Path> {
+    let mut levels = directory.ancestors().take(1 + MOST_LEVELS);
+    levels.find(|level| bounds.contain_real_path(level) && level.join(".git").exists())
+}
 
 /// What is in and below a directory, the nearest first. Links are left out, because they could lead
 /// to a file that must not be read.

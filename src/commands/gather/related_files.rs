@@ -1,6 +1,7 @@
 //! Reads the objects of Kubernetes in the files around a manifest: those in the same directory, and
 //! the resources of a kustomization.
 
+use super::cache::Cache;
 use super::file_text::FileText;
 use super::files_around::is_yaml;
 use super::kustomize::Kustomization;
@@ -12,7 +13,7 @@ use crate::config::manifest::{
 use crate::io::{self, Bounds};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::Arc;
 
 /// If a directory has more files, or larger ones together, their objects are not used.
 const MOST_FILES: usize = 2_000;
@@ -20,9 +21,6 @@ const MOST_BYTES_TOGETHER: u64 = 20_000_000;
 
 /// A larger file is not read.
 const MOST_BYTES: u64 = 1_000_000;
-
-/// How many directories are remembered. A search never returns to most of them.
-const MOST_KNOWN: usize = 500;
 
 /// A kustomization with more directories is not followed further.
 const MOST_DIRECTORIES: usize = 30;
@@ -177,25 +175,4 @@ fn read_directory(real_directory: &Path) -> Vec<FileObjects> {
         (!objects.is_empty()).then(|| (Arc::from(path.to_string_lossy()), Arc::new(objects)))
     });
     files.collect()
-}
-
-/// Values that are made once for all threads.
-pub(super) struct Cache<K, V>(Mutex<BTreeMap<K, Arc<OnceLock<Arc<V>>>>>);
-
-impl<K: Ord, V> Cache<K, V> {
-    pub(super) const fn new() -> Self {
-        Self(Mutex::new(BTreeMap::new()))
-    }
-
-    /// Other threads that need the same value wait for it. Those that need another one do not.
-    pub(super) fn get(&self, key: K, make: impl FnOnce() -> V) -> Arc<V> {
-        let slot = {
-            let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-            if known.len() >= MOST_KNOWN {
-                known.clear();
-            }
-            known.entry(key).or_default().clone()
-        };
-        slot.get_or_init(|| Arc::new(make())).clone()
-    }
 }

@@ -1,7 +1,7 @@
 //! Plain configuration files that no container gets, although a compose file around them starts Flink.
 
 use super::containers::{
-    DescribedContainer, ImageOrigin, MEANT_NAMES, around, config_names, read_text,
+    DescribedContainer, ImageOrigin, Levels, MEANT_NAMES, around, config_names, read_text,
 };
 use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker, ImageVersion};
 use crate::config::masters::is_loopback;
@@ -9,11 +9,12 @@ use crate::config::{Config, Entry};
 use crate::flink::same_value::is_default;
 use crate::flink::shipped::is_supplied_by_image;
 use crate::flink::target::{FactSource, FileRole};
-use crate::flink::{Target, Version};
+use crate::flink::{Target, Version, options};
 use crate::io::ConfigFile;
 use crate::words::counted;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
 /// Files with which people deploy the files around them. They can give a configuration to Flink.
 const DEPLOYMENT_NAMES: [&str; 4] = [
@@ -73,7 +74,8 @@ pub(super) fn unused_role(
     let name = MEANT_NAMES.into_iter().find(|name| *name == file_name)?;
 
     let levels = around(directory, &file.bounds);
-    let all = || levels.iter().flat_map(|level| &level.containers);
+    let described = containers_for(config, &levels);
+    let all = || described.iter().copied();
     // The service says more about an image that it builds.
     let services = all().filter(|container| !container.service.is_empty());
     let built: HashSet<&Path> = services.filter_map(|c| c.dockerfile.as_deref()).collect();
@@ -100,7 +102,10 @@ pub(super) fn unused_role(
     let is_sure = neighbours.iter().all(|container| {
         shows_files(container) || has_dockerfile && container.origin == ImageOrigin::LocalName
     });
-    let mut directories = directory.ancestors().take(levels.len());
+    let mut directories = directory
+        .ancestors()
+        .take(levels.len())
+        .chain(job_manager.path.parent());
     if !is_sure || directories.any(|directory| is_deployed_from(directory, name)) {
         return None;
     }
@@ -117,6 +122,22 @@ pub(super) fn unused_role(
     Some(role(job_manager, name, &lost_options, is_problem))
 }
 
+/// The containers that a file can be meant for. Beside the files for production, `docker` often has a
+/// cluster for development. So a compose file there counts only if the file names one of its services.
+fn containers_for<'a>(config: &Config, levels: &'a Levels) -> Vec<&'a Rc<DescribedContainer>> {
+    let address = config.get("jobmanager.rpc.address").map(Entry::text);
+    let is_named = |container: &Rc<DescribedContainer>| {
+        address
+            .as_ref()
+            .is_some_and(|address| address.trim() == container.service)
+    };
+    let below = || levels.iter().flat_map(|level| &level.containers_below);
+    let is_meant = below().any(is_named);
+
+    let above = levels.iter().flat_map(|level| &level.containers);
+    above.chain(below().filter(|_| is_meant)).collect()
+}
+
 /// True if somebody expects the containers to have these options of the file.
 fn is_missed(lost_options: &[&str], job_manager: &DescribedContainer, config: &Config) -> bool {
     // No other container could reach such a JobManager, so the file is for an installation on the host.
@@ -126,12 +147,15 @@ fn is_missed(lost_options: &[&str], job_manager: &DescribedContainer, config: &C
     }
 
     // If the compose file sets options itself, the file can be an older way to do the same. But somebody who
-    // wrote about high availability expects it.
+    // chose high availability, checkpoints or a state backend expects them.
     let sets_options = !job_manager.variables.properties.is_empty();
-    let loses_ha = lost_options
-        .iter()
-        .any(|option| option.starts_with("high-availability"));
-    !lost_options.is_empty() && (loses_ha || !sets_options)
+    let loses_state = lost_options.iter().any(|option| {
+        option.starts_with("high-availability")
+            || *option == options::INTERVAL
+            || options::CHECKPOINTS.contains(option)
+            || options::STATE_BACKEND.contains(option)
+    });
+    !lost_options.is_empty() && (loses_state || !sets_options)
 }
 
 /// True for a Dockerfile that begins with Flink's image, and lies beside the compose file of a service.

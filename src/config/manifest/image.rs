@@ -88,7 +88,7 @@ impl ImageVersion {
     }
 
     /// True if both are the same minor version: `1.18.0` and `1.18.1`.
-    pub(super) fn is_same_release(&self, other: &Self) -> bool {
+    pub fn is_same_release(&self, other: &Self) -> bool {
         minor_release(&self.release) == minor_release(&other.release)
     }
 }

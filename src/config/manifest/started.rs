@@ -48,6 +48,9 @@ pub struct StartedProcesses {
     /// True if the code of a job in the same repository turns checkpoints on. Only looked up for containers
     /// of a compose file that have a local directory for them.
     pub has_checkpointing_job: bool,
+    /// True if the code of a job in the same repository says where checkpoints are stored. Only looked up
+    /// for a configuration that turns them on without a directory.
+    pub has_job_with_storage: bool,
     /// What the service account of the JobManager may do. `None` if the files do not show it.
     pub permissions: Option<Vec<Permission>>,
     /// The limits of JobManager and TaskManager in the values of a chart.

@@ -1,0 +1,55 @@
+//! Finds the Flink version of an image that a repository builds itself, and whose name has no version.
+
+use super::cache::Cache;
+use super::containers::read_text;
+use super::directory_names::is_dockerfile_name;
+use super::project_files::{ProjectFiles, repository_root};
+use crate::config::dockerfile;
+use crate::config::manifest::ImageVersion;
+use crate::io::ConfigFile;
+use std::path::{Path, PathBuf};
+
+/// A repository with more Dockerfiles has several projects, and fctl cannot tell which one is meant.
+const MOST_DOCKERFILES: usize = 50;
+
+/// The image of Flink on which a Dockerfile is based.
+#[derive(Clone)]
+pub(super) struct BaseImage {
+    pub(super) image: ImageVersion,
+    /// The name of the Dockerfile, without its directory.
+    pub(super) dockerfile: String,
+}
+
+/// The base of the Flink images that the repository of a file builds. `None` if it builds none, or if
+/// they have different versions of Flink or Java.
+pub(super) fn base_image(file: &ConfigFile) -> Option<BaseImage> {
+    static KNOWN: Cache<PathBuf, Option<BaseImage>> = Cache::new();
+    let root = repository_root(file)?;
+    Option::clone(&KNOWN.get(root.clone(), || common_base(&root)))
+}
+
+fn common_base(root: &Path) -> Option<BaseImage> {
+    let project = ProjectFiles::below(root);
+    let dockerfiles: Vec<(&PathBuf, &str)> = project
+        .files
+        .iter()
+        .filter_map(|path| Some((path, path.file_name()?.to_str()?)))
+        .filter(|(_, name)| is_dockerfile_name(name))
+        .collect();
+    if !project.is_complete || dockerfiles.len() > MOST_DOCKERFILES {
+        return None;
+    }
+
+    let mut bases = dockerfiles.into_iter().filter_map(|(path, name)| {
+        let built = dockerfile::read(&read_text(path)?, None, &[])?;
+        Some(BaseImage {
+            image: ImageVersion::of(&built.base)?,
+            dockerfile: name.to_owned(),
+        })
+    });
+    let first = bases.next()?;
+    let is_same = |other: BaseImage| {
+        other.image.is_same_release(&first.image) && other.image.java == first.image.java
+    };
+    bases.all(is_same).then_some(first)
+}
