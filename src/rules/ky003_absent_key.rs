@@ -6,6 +6,7 @@ use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::flink::catalogue::{self, KeyMeaning, Releases};
 use crate::flink::same_value::is_default;
+use crate::flink::target::FactSource;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -16,11 +17,13 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 Options that other Flink versions have, but this one does not have. This is an error for options of high availability
-and restarts that have another name here, otherwise a warning.
+and restarts that have another name here, otherwise a warning. A `true` or `false` for an option that was removed without
+a successor is only an info, unless `--flink-version` asks about that version.
 
 Also options that were removed before 1.12. Flink up to 1.20 still names them in constants, but does not read them.
 They are info if the value is `false`, because then nothing is missing. If a file has only old names for
-the web port and the memory sizes, fctl says that it seems to be for a version before 1.12, and does not check the others.
+the memory sizes, and the old web port or `taskmanager.memory.fraction`, fctl says that it seems to be for a version before 1.12,
+and does not check the others.
 
 ## Why it matters
 Flink gives no warning about an unknown option. After an upgrade, such an option has no effect any more, and Flink uses
@@ -69,6 +72,11 @@ fn is_told(subject: &Subject<'_>, entry: &Entry) -> bool {
     entry.key == "high-availability.type" && subject.settings.ha.mode.entry().is_none()
 }
 
+fn is_switch(entry: &Entry) -> bool {
+    let text = entry.text();
+    text.eq_ignore_ascii_case("true") || text.eq_ignore_ascii_case("false")
+}
+
 fn elsewhere(
     subject: &Subject<'_>,
     findings: &mut Findings<'_>,
@@ -81,8 +89,11 @@ fn elsewhere(
         Some(key) => is_in_effect_anyway(subject, entry, key),
         None => is_default(entry, &entry.key, releases.last().unwrap_or(version)),
     };
-    let severity = if entry.key.starts_with("mesos.") || keeps_default {
-        // A cluster that still has these options does not run on Mesos.
+    let is_gone = current_key.is_none() && releases.last().is_some_and(|last| last < version);
+    let is_left_over =
+        is_gone && is_switch(entry) && subject.target.version_how != FactSource::Given;
+    // A cluster that still has the options of Mesos does not run on it.
+    let severity = if entry.key.starts_with("mesos.") || keeps_default || is_left_over {
         Severity::Info
     } else if is_critical(&entry.key) && current_key.is_some() {
         Severity::Error

@@ -19,8 +19,9 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 Numbers without a unit, other than 0, for options that are a duration or a memory size in this Flink version. They are
 only reported if they are so small that another unit may be meant: below 1,000 ms or below 1 MiB, unless the default of
-the option is that small, too. `60000` for a minute is common and not reported. Options that are whole numbers in this
-Flink version are not reported either, because they have no unit.
+the option is that small, too. `60000` for a minute is common and not reported, and in a file with such a number, neither is a
+duration from 100 ms on. Options that are whole numbers in this Flink version are not reported, because they have no
+unit.
 
 ## Why it matters
 Flink reads a number without a unit as milliseconds, or as bytes. `10` for a delay is not ten seconds, and `4096` for a
@@ -63,15 +64,36 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     found.sort_by(|(a, _), (b, _)| a.key.cmp(&b.key));
     found.dedup_by(|(a, _), (b, _)| a.key == b.key);
 
+    let writes_milliseconds = found.iter().any(|(entry, spec)| {
+        let count = entry.text().trim().parse::<u64>();
+        matches!(spec.kind, Type::Duration) && count.is_ok_and(|count| count >= SECOND)
+    });
+    let habit = if writes_milliseconds {
+        Habit::Milliseconds
+    } else {
+        Habit::Unknown
+    };
+
     for (entry, spec) in found {
         let converts = convert::check_value(&spec, &entry.raw, version, subject.target.reader);
         // KY004 reports a value that Flink refuses. The same value with a unit would not help.
         let is_accepted = converts.is_ok() && beyond_type(&spec, entry, subject).is_none();
         if is_accepted && is_bare(&entry.text()) {
-            check_number(subject, findings, &spec, entry);
+            check_number(subject, findings, &spec, entry, habit);
         }
     }
 }
+
+/// How the file writes its other durations.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Habit {
+    /// As numbers such as `60000`, so its author knows the unit.
+    Milliseconds,
+    Unknown,
+}
+
+/// An author who knows the unit can mean a duration from this many milliseconds on.
+const SHORTEST_MEANT_MS: u64 = 100;
 
 /// True for a number without a unit, other than 0.
 fn is_bare(text: &str) -> bool {
@@ -82,7 +104,13 @@ fn is_bare(text: &str) -> bool {
 const SECOND: u64 = 1_000;
 const MEBIBYTE: u64 = 1024 * 1024;
 
-fn check_number(subject: &Subject<'_>, findings: &mut Findings<'_>, spec: &Spec, entry: &Entry) {
+fn check_number(
+    subject: &Subject<'_>,
+    findings: &mut Findings<'_>,
+    spec: &Spec,
+    entry: &Entry,
+    habit: Habit,
+) {
     let text = entry.text();
     let count: u64 = crate::config::java::trim(&text).parse().unwrap_or(u64::MAX);
     // The number, or a mask if the value is secret.
@@ -108,7 +136,8 @@ fn check_number(subject: &Subject<'_>, findings: &mut Findings<'_>, spec: &Spec,
         }
         _ => return,
     };
-    if !is_small {
+    let is_meant = unit == "ms" && habit == Habit::Milliseconds && count >= SHORTEST_MEANT_MS;
+    if !is_small || is_meant {
         return;
     }
 
@@ -119,7 +148,7 @@ fn check_number(subject: &Subject<'_>, findings: &mut Findings<'_>, spec: &Spec,
             entry,
             format!(
                 "`{number}` has no unit: Flink {version} reads it as {number} {meaning}{}",
-                effect_text(spec.key)
+                effect_text(subject, spec.key)
             ),
         )
         .help(help);
@@ -140,9 +169,10 @@ fn check_number(subject: &Subject<'_>, findings: &mut Findings<'_>, spec: &Spec,
 }
 
 /// What so short a duration does, as the end of a message.
-fn effect_text(key: &str) -> &'static str {
+fn effect_text(subject: &Subject<'_>, key: &str) -> &'static str {
+    let has_pause = || subject.found("execution.checkpointing.min-pause").is_some();
     match key {
-        INTERVAL => ", and takes checkpoints without a pause",
+        INTERVAL if !has_pause() => ", and takes checkpoints without a pause",
         "sql-gateway.session.idle-timeout" => ", and ends SQL sessions at once",
         _ => "",
     }

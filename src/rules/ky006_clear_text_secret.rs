@@ -199,7 +199,9 @@ fn is_of_local_store(entries: &EntriesByKey<'_>, entry: &Entry) -> bool {
     let host = endpoint
         .strip_prefix("http://")
         .and_then(|rest| rest.split([':', '/']).next());
-    host.is_some_and(|host| !host.contains('.') || is_loopback(host))
+    host.is_some_and(|host| {
+        !host.contains('.') || is_loopback(host) || host == "host.docker.internal"
+    })
 }
 
 /// True for a secret key that is far too short for AWS, whose keys have 40 characters.

@@ -10,10 +10,11 @@ pub(super) static RULE: Rule = Rule {
     id: "KY022",
     name: "reporter-without-factory",
     severity: Severity::Warning,
-    summary: "From Flink 1.17 on, a metrics reporter that is configured by its `class` does not start",
+    summary: "A metrics reporter does not start, because no option names its factory",
     explain: "\
 ## What it checks
-`metrics.reporter.NAME.class` without `metrics.reporter.NAME.factory.class`.
+`metrics.reporter.NAME.class` without `metrics.reporter.NAME.factory.class`, and a `factory.class` that names the reporter
+itself.
 
 ## Why it matters
 Up to 1.16, Flink started a reporter by its class. From 1.17 on, it only writes a line to its log, and reports no metrics.
@@ -30,7 +31,7 @@ metrics.reporter.prom.factory.class: org.apache.flink.metrics.prometheus.Prometh
 ```
 
 ## Flink versions
-1.17 and later. If the Flink version is not known, this is only an info.",
+1.17 and later. If the Flink version is not known, this is only an info. A wrong `factory.class` is a warning in all versions.",
     check: Check::Config(check),
 };
 
@@ -38,6 +39,8 @@ metrics.reporter.prom.factory.class: org.apache.flink.metrics.prometheus.Prometh
 const FLINK_PACKAGE: &str = "org.apache.flink.metrics.";
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    check_factories(subject, findings);
+
     if subject.version() < Version::V1_17 {
         return;
     }
@@ -75,6 +78,29 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 false,
                 edits(subject, entry, &factory_key, factory.as_deref()),
             );
+    }
+}
+
+/// Reports each `factory.class` that names one of Flink's reporters, and not its factory.
+fn check_factories(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let is_factory_key =
+        |key: &str| key.starts_with("metrics.reporter.") && key.ends_with(".factory.class");
+    for entry in subject
+        .config
+        .effective()
+        .filter(|entry| is_factory_key(&entry.key))
+    {
+        let text = entry.text();
+        let class = text.trim();
+        if class.starts_with(FLINK_PACKAGE) && class.ends_with("Reporter") {
+            findings
+                .value(
+                    Severity::Warning,
+                    entry,
+                    "this is the class of a reporter, not of its factory: the reporter does not start",
+                )
+                .help(format!("write `{class}Factory`"));
+        }
     }
 }
 

@@ -121,7 +121,10 @@ fn has_local_zookeeper(subject: &Subject<'_>) -> bool {
 /// False for a directory for checkpoints or savepoints, if no job is known to keep state.
 fn is_written(subject: &Subject<'_>, finding: &Diagnostic) -> bool {
     let key = finding.key.as_deref().unwrap_or("");
-    let is_for_state = options::CHECKPOINTS.contains(&key) || options::SAVEPOINTS.contains(&key);
+    // The option can have an old name, such as `state.backend.fs.checkpointdir`.
+    let mut directories = [options::CHECKPOINTS, options::SAVEPOINTS].into_iter();
+    let is_for_state =
+        directories.any(|names| subject.set(names).is_some_and(|entry| entry.key == key));
     !is_for_state
         || subject.settings.checkpointing.is_on
         || subject.target.started.has_checkpointing_job

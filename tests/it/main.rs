@@ -54,6 +54,7 @@ mod operator_objects;
 mod paths;
 mod plain_files;
 mod pod_specs;
+mod project_facts;
 mod readers;
 mod recovery;
 mod related_files;
