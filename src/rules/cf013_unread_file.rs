@@ -21,6 +21,9 @@ A compose file or a Dockerfile can also give the file to a container in which Fl
 such a version, or because Flink looks in another directory. The rule also reports a service whose Dockerfile writes into
 the `flink-conf.yaml` of Flink 2, and one that mounts a file that its Git repository does not have.
 
+A ConfigMap is reported if no pod of the project mounts it, and it sets high availability or checkpoints that the
+JobManager beside it lacks.
+
 In a recursive search, fctl also reports a file that no container gets, if a compose file in its directory or above starts
 Flink with Flink's own image, with that of Stateful Functions, or with one that is built from them. If the compose file sets
 options itself, this is only a warning if high availability, checkpoints or a state backend are lost. The other findings of
@@ -102,6 +105,8 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    super::workloads::report_unused_config_map(subject, findings);
+
     check_containers(subject, findings);
 
     match &subject.target.role {

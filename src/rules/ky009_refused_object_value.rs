@@ -21,6 +21,16 @@ A FlinkCluster (`flinkoperator.k8s.io`) can have only one JobManager, which Kube
 In each object with a container of Flink, the name of a port has at most 15 characters: a-z, 0-9, and single hyphens between
 them. It needs a letter, and must be unique in the container.
 
+In a Deployment, StatefulSet, Job or Pod with such a container, the rule also checks:
+
+- `spec.selector` exists, and matches the labels of the template.
+- Each mount names a volume. Names and mount paths are unique, and names have no capital letter and no `_`.
+- `restartPolicy` is `OnFailure` or `Never` in a Job, and `Always` in a Deployment or StatefulSet.
+- `args` and `command` are lists of texts, and `containerPort` is a number.
+- A memory size has a unit of Kubernetes (`2Gi`, not `2g`), and no request is above its limit.
+
+Templates and placeholders are left out, and so is what a patch of kustomize can add.
+
 ## Why it matters
 The custom resource definition (CRD) of the operator allows only certain words. `kubectl apply` fails for any other, and
 an older version of the object stays in use. fctl checks everything else as if the right word were there.
@@ -51,6 +61,8 @@ and Spotify's operators.",
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    super::workloads::report_refused_values(subject, findings);
+
     let object = subject.target.object.as_deref();
     for refused in object.iter().flat_map(|object| object.refused_words()) {
         report_word(&refused, findings);

@@ -14,6 +14,9 @@ pub(super) static RULE: Rule = Rule {
 The names of the fields in a FlinkDeployment, FlinkSessionJob or FlinkBlueGreenDeployment, and their places. A common
 mistake is `flinkConfiguration` below `spec.job`.
 
+The same for a Deployment, StatefulSet, Job or Pod with a container of Flink: for example `volumes` inside of a container.
+Only the first such field of an object is reported.
+
 ## Why it matters
 The custom resource definition (CRD) of the operator lists all fields. For any other field, `kubectl apply` fails with
 `unknown field`, and so does Helm 4. Helm 3 and `kubectl apply --validate=false` only print a warning: Kubernetes drops
@@ -47,6 +50,8 @@ All. Compared with the CRDs of operator 0.1 to 1.15, and tried with Kubernetes 1
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    super::workloads::report_unknown_fields(subject, findings);
+
     let object = subject.target.object.as_deref();
     let fields = object.map_or(&[][..], |object| &object.unknown_fields);
     let (unreleased, unknown): (Vec<_>, Vec<_>) = fields

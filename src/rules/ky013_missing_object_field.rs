@@ -20,7 +20,9 @@ parallelism of its job.
 In `podTemplate`, each container needs an `image`, except for `flink-main-container`, which is the name of Flink's own.
 
 A ConfigMap with the configuration needs each key that a volume lists as one of its `items`. A key is easily lost: if a
-file in the ConfigMap is indented too far, it becomes a part of the file above it.
+file in the ConfigMap is indented too far, it becomes a part of the file above it. The same goes for the other ConfigMaps
+that a pod of Flink mounts, unless a script of the project adds the key with `--from-file`. A `subPath` must be a key of
+the ConfigMap, or one of the volume's `items`: Kubernetes mounts an empty directory for any other.
 
 An object that lacks several of these is only a part of another one, for example a patch for Kustomize. It is not
 checked.
@@ -64,6 +66,8 @@ struct Missing {
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    super::workloads::report_missing_files(subject, findings);
+
     check_config_map(subject, findings);
     let Some(object) = subject.flink_deployment() else {
         return;

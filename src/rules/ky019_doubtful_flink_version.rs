@@ -21,6 +21,9 @@ the tag of another image can be a version of its own. Without a version, as in `
 Flink. Operators from 1.7 on refuse `v1_13` and `v1_14`. That is only an info if the image has this version, too, or if a
 script or README around the file installs an older operator.
 
+In other manifests, the rule compares the images of JobManager and TaskManager, if both are those of the Flink project. A
+TaskManager does not register if only one of the two has Flink 1.18 or later, or if only one has Flink 2.
+
 fctl knows Flink 1.12 and later. For an older version, it makes only those checks that are right for all versions. It also
 reports memory sizes that the old version does not read: `jobmanager.memory.process.size` came with Flink 1.11, and
 `taskmanager.memory.process.size` with 1.10. KY001 then reports only typos in the most important options.
@@ -61,6 +64,9 @@ const RIGHT_FOR_ALL: [&str; 23] = [
     "XF001", "XF002", "XF003",
 ];
 
+/// Rules about Kubernetes that are right for each Flink version, too.
+const ABOUT_KUBERNETES: [&str; 4] = ["KY013", "KY020", "MA016", "MA018"];
+
 /// Important options that had their names long before Flink 1.12.
 const OLD_OPTIONS: [&str; 10] = [
     "high-availability",
@@ -92,9 +98,11 @@ const SIZES: [(&str, &str, &str); 4] = [
 /// Removes the findings that are only known to be right for newer Flink versions.
 pub(super) fn silence(subject: &Subject<'_>, diagnostics: &mut Vec<Diagnostic>) {
     if subject.target.older_version().is_some() {
+        let is_in_manifest = subject.target.object.is_some() && !subject.is_operator_object();
         diagnostics.retain(|finding| {
             finding.rule.starts_with("CF")
                 || RIGHT_FOR_ALL.contains(&finding.rule)
+                || ABOUT_KUBERNETES.contains(&finding.rule) && is_in_manifest
                 || is_about_typo(finding)
                 || finding.rule == "XF009" && has_unresolved_address(subject)
         });
@@ -119,6 +127,8 @@ fn is_about_typo(finding: &Diagnostic) -> bool {
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    super::workloads::report_other_version(subject, findings);
+
     if let Some(version) = subject.target.older_version() {
         report_older_version(version, findings);
         for process in ["jobmanager", "taskmanager"] {

@@ -1,8 +1,12 @@
 //! MA016: the memory limit of a container is below the size of its process.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{ConfigSource, FaultKind, FlinkProcess, MemoryLimit, Role};
+use crate::config::manifest::{
+    ConfigSource, FaultKind, FlinkProcess, MemoryLimit, Role, WorkloadFault,
+};
+use crate::config::value::parse_memory;
 use crate::flink::memory::{MemoryError, job_manager, task_manager};
+use crate::flink::target::FileRole;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -15,7 +19,8 @@ pub(super) static RULE: Rule = Rule {
 `mem_limit` or `deploy.resources.limits.memory` of a service, and `resources.limits.memory` of a container, compared with
 `jobmanager.memory.process.size` or `taskmanager.memory.process.size`, in a configuration file that the service mounts,
 too. The images of Flink set them to 1600m and 1728m.
-A request is no limit.
+A request is no limit. For a pod with another image, these sizes count if the project builds the image, and its
+Dockerfiles keep the options of Flink's image. Before Flink 1.12, `jobmanager.heap.size` and `taskmanager.heap.size` count.
 
 ## Why it matters
 Flink divides the whole size among the heap, the managed memory and other parts. When a job uses them, the container
@@ -46,8 +51,13 @@ All.",
 const MB: u64 = 1024 * 1024;
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    for fault in &subject.target.started.faults {
-        if let FaultKind::SmallLimit { limit, size_mb } = &fault.kind {
+    // The images of older Flink versions have other sizes.
+    let faults = subject.target.started.faults.iter();
+    for fault in faults.filter(|_| subject.target.older_version().is_none()) {
+        if let FaultKind::SmallLimit { limit, size_mb }
+        | FaultKind::Workload(WorkloadFault::SmallLimitOfOwnImage { limit, size_mb, .. }) =
+            &fault.kind
+        {
             let message = format!(
                 "{} (this is the default of the image)",
                 limit_text(limit, *size_mb)
@@ -60,8 +70,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         }
     }
 
-    // Such a configuration was only made for the faults, which were reported above.
-    if subject.config.entries.is_empty() {
+    // An empty configuration was only made for the faults. The sizes in an unread file have no effect.
+    let is_unread = matches!(subject.target.role, FileRole::Ignored { .. });
+    if subject.config.entries.is_empty() || is_unread {
         return;
     }
     for process in &subject.target.started.processes {
@@ -108,7 +119,7 @@ fn check_limit(findings: &mut Findings<'_>, limit: &MemoryLimit, size_mb: u64) {
     }
 }
 
-/// Checks a limit in the compose file that mounts this configuration.
+/// Checks a limit in the compose file or manifest that mounts this configuration.
 fn check_limit_elsewhere(
     subject: &Subject<'_>,
     findings: &mut Findings<'_>,
@@ -124,13 +135,25 @@ fn check_limit_elsewhere(
     let mut entries = subject.config.entries.iter();
     let size_entry = entries.find(|entry| {
         entry.key.starts_with(prefix)
-            && (entry.key.ends_with("process.size") || entry.key.ends_with("flink.size"))
+            && ["process.size", "flink.size", "manager.heap.size"]
+                .iter()
+                .any(|end| entry.key.ends_with(end))
     });
     let Some(entry) = size_entry.filter(|_| limit.bytes < size_mb * MB) else {
         return;
     };
 
-    let service = process.service.as_deref().unwrap_or("the container");
+    let container = || {
+        format!(
+            "the container of the {}",
+            if process.is_job_manager() {
+                "JobManager"
+            } else {
+                "TaskManager"
+            }
+        )
+    };
+    let service = process.service.clone().unwrap_or_else(container);
     let message = format!(
         "{service} has the memory limit {}, below the size of the process, {size_mb}m: the kernel kills it under load",
         limit.text.text
@@ -152,12 +175,35 @@ fn help_text(size_mb: u64) -> String {
 
 /// The size of a process in megabytes. `None` if it does not start, or if the file does not show it.
 fn process_size_mb(subject: &Subject<'_>, process: &FlinkProcess) -> Option<u64> {
+    if subject.target.older_version().is_some() {
+        return old_heap_mb(subject, process);
+    }
+
     let size_mb = configured_size_mb(subject, process.role);
     size_mb.unwrap_or_else(|_| {
         // The options are added to the file of the image.
         let has_image_file = process.config_source == ConfigSource::Image;
         (has_image_file && process.shows_configuration()).then(|| process.default_size_mb())
     })
+}
+
+/// The size in `jobmanager.heap.size` or `taskmanager.heap.size`, for a Flink before 1.12. The process
+/// needs more.
+fn old_heap_mb(subject: &Subject<'_>, process: &FlinkProcess) -> Option<u64> {
+    let name = if process.is_job_manager() {
+        "jobmanager"
+    } else {
+        "taskmanager"
+    };
+    let mut keys = subject.config.entries.iter().map(|entry| &entry.key);
+    let newer_start = format!("{name}.memory.");
+    if keys.any(|key| key.starts_with(&newer_start) && key.ends_with(".size")) {
+        return None;
+    }
+
+    let entry = subject.config.get(&format!("{name}.heap.size"))?;
+    let bytes = parse_memory(&entry.text()).ok()?;
+    u64::try_from(bytes).ok().map(|bytes| bytes / MB)
 }
 
 /// The size that the configuration gives a process. `None` if the process does not start. Fails if

@@ -23,8 +23,13 @@ In Kubernetes, this must be the name of a Service that
 A Service with `clusterIP: None` needs no ports. With another image than Flink's own, the namespace in an argument
 `jobmanager.rpc.address=HOST` without `-D` is checked, too. A wrong namespace is a warning.
 
+If no Service at all leads to the JobManager's RPC port, that is a warning, unless another manifest of the project has the
+Service or a script runs `kubectl expose`. The rule also reports a Service that the API server refuses: one of several ports
+has no name, or a `nodePort` does not fit the type.
+
 The Services are those in the same file, in the files of the same directory, and in the resources of its
-`kustomization.yaml`. The rule is silent if no JobManager is among them, or if a template, a name prefix or a patch
+`kustomization.yaml`. If these are only a part of a cluster, the directories above, beside and below count, too.
+The rule is silent if no JobManager is among them, or if a template, a name prefix or a patch
 can change them. In a Helm chart with a `flink-conf.yaml` in a ConfigMap, the ports of the Service are checked with the
 chart's default values.
 
@@ -71,8 +76,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                     ..
                 }
         );
-        // Flux and Argo CD can move the objects into another namespace.
-        let is_unsure = matches!(service_fault, ServiceFault::OtherNamespace { .. });
+        // Flux and Argo CD can move the objects into another namespace, and a Service can come from
+        // another repository.
+        let is_unsure = matches!(
+            service_fault,
+            ServiceFault::OtherNamespace { .. } | ServiceFault::NoServiceAtAll { .. }
+        );
         let severity = if only_jars || is_unsure {
             Severity::Warning
         } else {
@@ -86,9 +95,16 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
 fn message_text(fault: &ServiceFault) -> String {
     match fault {
-        ServiceFault::NoService { called, .. } => format!(
-            "no Service has the name `{called}`: the TaskManagers do not find the JobManager, and exit"
+        ServiceFault::Refused {
+            service, problem, ..
+        } => format!(
+            "the API server refuses the Service {service}, because {problem}: no TaskManager registers"
         ),
+        ServiceFault::NoService { called, .. } | ServiceFault::NoServiceAtAll { called } => {
+            format!(
+                "no Service has the name `{called}`: the TaskManagers do not find the JobManager, and exit"
+            )
+        }
         ServiceFault::OtherNamespace {
             service,
             called,
@@ -121,6 +137,10 @@ fn message_text(fault: &ServiceFault) -> String {
 
 fn help_text(fault: &ServiceFault) -> String {
     match fault {
+        ServiceFault::NoServiceAtAll { called } => format!(
+            "add a Service `{called}` that selects the JobManager, with the ports 6123 and 6124"
+        ),
+        ServiceFault::Refused { help, .. } => (*help).to_owned(),
         ServiceFault::NoService { called, existing } => {
             format!("rename the Service {existing} to `{called}`")
         }

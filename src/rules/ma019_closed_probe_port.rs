@@ -19,6 +19,8 @@ The `livenessProbe`, `startupProbe` and `readinessProbe` of containers with Flin
   random, too.
 - A port for metrics, such as 9249, needs a metrics reporter.
 
+If several kinds of probes ask the same closed port, only one kind is reported.
+
 In the templates of a Helm chart, only port 6122 is checked, with the chart's default values.
 
 ## Why it matters
@@ -47,6 +49,29 @@ All.",
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let closed = closed_probes(subject);
+    for probe in &closed {
+        // One change opens the port for all probes. The first of those that kill the container is reported.
+        let same_port = closed
+            .iter()
+            .filter(|other| (other.port, other.reason) == (probe.port, probe.reason));
+        let worst = same_port.min_by_key(|other| other.kind == "readinessProbe");
+        if worst.is_some_and(|worst| worst.kind == probe.kind) {
+            report(findings, probe.place, probe.kind, probe.port, probe.reason);
+        }
+    }
+}
+
+struct ClosedProbe {
+    /// `livenessProbe`
+    kind: &'static str,
+    port: u64,
+    place: Span,
+    reason: ClosedPort,
+}
+
+fn closed_probes(subject: &Subject<'_>) -> Vec<ClosedProbe> {
+    let mut closed = Vec::new();
     for fault in &subject.target.started.faults {
         if let FaultKind::ClosedProbe {
             probe,
@@ -54,13 +79,18 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             reason,
         } = fault.kind
         {
-            report(findings, fault.place, probe, port, reason);
+            closed.push(ClosedProbe {
+                kind: probe,
+                port,
+                place: fault.place,
+                reason,
+            });
         }
     }
 
-    // Such a configuration was only made for the faults, which were reported above.
+    // Such a configuration was only made for the faults, which were added above.
     if subject.config.entries.is_empty() {
-        return;
+        return closed;
     }
     let entries = subject.config.entries.iter();
     let options: Vec<(&str, String)> = entries
@@ -68,9 +98,15 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         .collect();
     for process in &subject.target.started.processes {
         for (probe, reason) in process.closed_probes(&options) {
-            report(findings, probe.place, probe.kind, probe.port, reason);
+            closed.push(ClosedProbe {
+                kind: probe.kind,
+                port: probe.port,
+                place: probe.place,
+                reason,
+            });
         }
     }
+    closed
 }
 
 fn report(findings: &mut Findings<'_>, place: Span, probe: &str, port: u64, reason: ClosedPort) {

@@ -185,6 +185,7 @@ mod store;
 mod subject;
 mod unread_options;
 mod weaken;
+mod workloads;
 mod wrapped_values;
 mod xf001_shared_namespace;
 mod xf002_split_masters;

@@ -76,6 +76,7 @@ mod support;
 mod switchover;
 mod terminal;
 mod which_file;
+mod workloads;
 mod written;
 mod wrong_keys;
 mod yaml_peer;

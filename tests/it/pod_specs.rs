@@ -32,7 +32,8 @@ fn permission_findings(manifest: &str, other_file: (&str, &str)) -> String {
 /// A Deployment of one process. `fields` are further fields of its container.
 fn pods(role: &str, options: &str, fields: &str) -> String {
     format!(
-        "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {role}}}\nspec:\n  template:\n    \
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {role}}}\nspec:\n  \
+         selector: {{matchLabels: {{app: {role}}}}}\n  template:\n    \
          metadata: {{labels: {{app: {role}}}}}\n    spec:\n      serviceAccountName: heron\n      containers:\n      \
          - {{name: main, image: 'flink:1.20', args: [{role}], env: [{{name: FLINK_PROPERTIES, value: '{options}'}}], {fields}}}\n"
     )

@@ -16,7 +16,7 @@ const MOUNTS_STATE: &str = "volumeMounts: [{name: state, mountPath: /state}]";
 const SERVICE: &str = "apiVersion: v1
 kind: Service
 metadata: {name: quay, namespace: port}
-spec: {selector: {app: jobmanager}, ports: [{port: 6123}, {port: 6124}]}
+spec: {selector: {app: jobmanager}, ports: [{name: rpc, port: 6123}, {name: blob, port: 6124}]}
 ";
 
 /// A Deployment with the name of its role. `fields` are further fields of the container.

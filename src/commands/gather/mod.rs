@@ -52,6 +52,7 @@ pub(crate) mod storage;
 mod storage_options;
 mod unused_file;
 mod values_file;
+mod workload_checks;
 mod yarn;
 
 pub(crate) use access::ClusterAccess;

@@ -1,10 +1,11 @@
-//! Reads the objects of Kubernetes in the files around a manifest: those in the same directory, and
-//! the resources of a kustomization.
+//! Reads the objects of Kubernetes in the files around a manifest: those in the same directory, the
+//! resources of a kustomization, and the other parts of a cluster in the directories nearby.
 
 use super::cache::Cache;
 use super::file_text::FileText;
 use super::files_around::is_yaml;
-use super::kustomize::Kustomization;
+use super::kustomize::{Kustomization, read_kustomization};
+use super::workload_checks::{project_directory, remove_refuted_faults};
 use crate::config::decode;
 use crate::config::manifest::{
     EmbeddedConfig, Manifest, ObjectIndex, OperatorDefaults, RelatedObjects, add_callers,
@@ -47,7 +48,9 @@ pub(super) fn link(text: &FileText<'_>, manifest: &mut Manifest) -> OperatorDefa
     }
 
     let (real_path, around) = surroundings_of_file(text);
-    link_related(manifest, &real_path, &around.index)
+    let operator_defaults = link_related(manifest, &real_path, &around.index);
+    remove_refuted_faults(text, manifest);
+    operator_defaults
 }
 
 /// Finds TaskManagers without a configuration that do not reach their JobManager, because of the
@@ -57,6 +60,7 @@ pub(super) fn find_callers(text: &FileText<'_>, manifest: &mut Manifest) {
         let (real_path, around) = surroundings_of_file(text);
         add_callers(manifest, &real_path, &around.index);
     }
+    remove_refuted_faults(text, manifest);
 }
 
 /// The names of the objects in and around a manifest that start Flink.
@@ -103,17 +107,63 @@ fn read_surroundings(directory: &Path, bounds: &Bounds) -> Surroundings {
 
     let objects = files.iter().map(|(file, objects)| (file, &**objects));
     let mut index = ObjectIndex::new(objects, resources.replaces_images);
+    let is_in_chart = real_directory.ends_with("templates");
+    if resources.paths.is_empty() && !is_in_chart && index.has_part_of_cluster() {
+        index = index_with_nearby_files(files, &real_directory, bounds).unwrap_or(index);
+    }
     if resources.renames_objects {
         index.hide_services();
     }
     // `helm install --namespace` puts the objects of a chart without a namespace into that one.
-    if resources.sets_namespace || real_directory.ends_with("templates") {
+    if resources.sets_namespace || is_in_chart {
         index.hide_namespaces();
     }
     Surroundings {
         index,
         real_directory,
     }
+}
+
+/// Adds the objects in the directories above, beside and below, as in `k8s/configmaps` and
+/// `k8s/deployments`. `None` unless they form exactly one cluster.
+fn index_with_nearby_files(
+    mut files: BTreeMap<Arc<str>, Arc<RelatedObjects>>,
+    real_directory: &Path,
+    bounds: &Bounds,
+) -> Option<ObjectIndex> {
+    let project = project_directory(real_directory, bounds)?;
+    let parent = real_directory
+        .parent()
+        .filter(|parent| parent.starts_with(project));
+
+    let mut directories: Vec<PathBuf> = parent.map(Path::to_owned).into_iter().collect();
+    for level in parent.into_iter().chain([real_directory]) {
+        let entries = std::fs::read_dir(level).ok()?.take(MOST_FILES).flatten();
+        let below = entries.filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()));
+        directories.extend(below.take(MOST_DIRECTORIES).map(|entry| entry.path()));
+    }
+    if directories.len() >= MOST_DIRECTORIES {
+        return None;
+    }
+
+    // Kustomize and Helm change their objects, and another repository has its own cluster.
+    let is_plain = |directory: &&PathBuf| {
+        !directory.ends_with("templates")
+            && read_kustomization(directory, bounds).is_none()
+            && project_directory(directory, bounds) == Some(project)
+    };
+    for directory in directories.iter().filter(is_plain) {
+        let found = objects_in(directory, bounds);
+        files.extend(
+            found
+                .iter()
+                .filter(|(_, objects)| !objects.is_for_operator())
+                .cloned(),
+        );
+    }
+
+    let objects = files.iter().map(|(file, objects)| (file, &**objects));
+    Some(ObjectIndex::new(objects, false)).filter(ObjectIndex::has_one_cluster)
 }
 
 /// The objects of a directory or of a single file that a kustomization names.

@@ -1,6 +1,7 @@
 //! What can be wrong with a container, apart from its configuration.
 
 use super::probe::ClosedPort;
+use super::workload_fault::WorkloadFault;
 use crate::config::source::Span;
 
 /// Something that is wrong with a container.
@@ -123,6 +124,8 @@ pub enum FaultKind {
     },
     /// TaskManagers do not reach the JobManager through its Service.
     Service(ServiceFault),
+    /// Something is wrong with an object of Kubernetes that starts Flink.
+    Workload(WorkloadFault),
     /// Kubernetes does not have this API version of the object any more.
     RemovedApi(&'static str),
     /// The API server refuses the name of a port. `problem` is the end of a sentence about the
@@ -219,6 +222,14 @@ pub enum OptionPlace {
 pub enum ServiceFault {
     /// No Service has the name that the TaskManagers call. `existing` leads to the JobManager.
     NoService { called: String, existing: String },
+    /// No Service leads to the RPC port of the JobManager. The caller checks the rest of the project.
+    NoServiceAtAll { called: String },
+    /// The API server refuses the Service. `problem` is a sentence.
+    Refused {
+        service: String,
+        problem: &'static str,
+        help: &'static str,
+    },
     /// The address names the namespace `called`, and the Service is in `existing`.
     OtherNamespace {
         service: String,
@@ -247,6 +258,10 @@ pub enum PluginFault {
 }
 
 impl ContainerFault {
+    pub(super) const fn of_workload(fault: WorkloadFault, place: Span) -> Self {
+        Self::new(FaultKind::Workload(fault), place)
+    }
+
     pub(super) const fn new(kind: FaultKind, place: Span) -> Self {
         Self {
             kind,

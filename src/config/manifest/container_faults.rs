@@ -14,13 +14,14 @@ use super::job_manager_address::address_faults;
 use super::lost_argument::{colon_in_command, lost_argument, option_without_flag};
 use super::object::Object;
 use super::plugin_jar::absent_plugins;
-use super::process::ConfigSource;
+use super::process::{ConfigSource, ImageMaker};
 use super::started::count_task_managers;
 use super::template::is_about_flink;
 use super::unreached_job_manager::unreached_job_manager;
 use super::unread_variables::{config_file_in_command, heap_in_variable, unread_variables};
 use super::unwritable_directory::unwritable_directory;
 use super::workload::is_sample_argument;
+use super::workload_fault::WorkloadFault;
 use crate::config::entries::Reader;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -103,6 +104,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
         faults.extend(sample_argument(container));
         faults.extend(unquoted_variables(container));
         faults.extend(small_limit(*configured));
+        faults.extend(small_limit_of_own_image(*configured));
         faults.extend(closed_probes(*configured));
         faults.extend(counted_restarts(*configured));
         faults.extend(removed_api(container));
@@ -116,6 +118,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     faults.extend(of_addresses);
     faults.extend(unshared_directory(&all));
     faults.extend(containers.port_faults.iter().cloned());
+    faults.extend(containers.workload_faults.iter().cloned());
     faults.extend(containers.all.iter().filter_map(missing_context));
     faults.extend(containers.all.iter().filter_map(missing_config_file));
     faults.extend(no_task_manager(containers));
@@ -216,6 +219,24 @@ fn small_limit(configured: ConfiguredContainer<'_>) -> Option<ContainerFault> {
     };
     let container = configured.container;
     Some(container.official_fault(kind, limit.text.span))
+}
+
+/// The same for a pod with another image. The caller checks the Dockerfiles of the project.
+fn small_limit_of_own_image(configured: ConfiguredContainer<'_>) -> Option<ContainerFault> {
+    let container = configured.container;
+    let process = container.process.as_ref()?;
+    let limit = process.memory_limit.as_ref()?;
+    let size_mb = process.default_size_mb();
+
+    let is_checked = !container.is_service() && container.image_maker == ImageMaker::Other;
+    let has_default_size = configured.shows_added_options() && sets_no_size(configured);
+    let fault = WorkloadFault::SmallLimitOfOwnImage {
+        image: container.image.text.clone(),
+        limit: limit.text.text.clone(),
+        size_mb,
+    };
+    (is_checked && has_default_size && limit.bytes < size_mb * 1024 * 1024)
+        .then(|| ContainerFault::of_workload(fault, limit.text.span))
 }
 
 /// True if nothing in the compose file changes the size of a process.

@@ -63,6 +63,15 @@ impl EmbeddedConfig {
         }
     }
 
+    /// True for a configuration that was only made to carry the faults of containers.
+    pub fn is_only_for_faults(&self) -> bool {
+        let is_of_operator = |object: &Arc<Object>| object.kind.starts_with("Flink");
+        self.form == Form::Map
+            && self.config.entries.is_empty()
+            && self.config.notes.is_empty()
+            && !self.object.as_ref().is_some_and(is_of_operator)
+    }
+
     /// True if objects of other files can say more about it.
     pub fn can_be_related(&self) -> bool {
         // Another file can have the ConfigMap that a container mounts.

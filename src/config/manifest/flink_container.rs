@@ -1,6 +1,7 @@
 //! What a container with an image of Flink says besides its configuration.
 
 use super::compose_file::{ComposeFile, ServiceNetworks};
+use super::config_map_use::unlisted_sub_path;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::image::{ImageVersion, known_text};
 use super::memory_limit::MemoryLimit;
@@ -8,7 +9,8 @@ use super::object::Object;
 use super::placed_text::PlacedText;
 use super::port_name::refused_port_name;
 use super::process::{FlinkProcess, ImageMaker};
-use super::workload::{covers_config, image_maker, list, pod_spec, words};
+use super::workload::{container_image_maker, covers_config, image_maker, list, pod_spec, words};
+use super::workload_refusal::workload_refusals;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use std::collections::HashSet;
@@ -192,6 +194,8 @@ pub(super) struct FlinkContainers {
     pub(super) refusal: Option<ContainerFault>,
     /// The names of ports that Kubernetes refuses.
     pub(super) port_faults: Vec<ContainerFault>,
+    /// What else Kubernetes refuses in the objects with these containers, or cannot mount.
+    pub(super) workload_faults: Vec<ContainerFault>,
     text_bytes: usize,
 }
 
@@ -286,6 +290,13 @@ impl FlinkContainers {
         let Some(pod) = pod_spec(&object.kind, part) else {
             return;
         };
+        let has_flink = list(pod, "containers").any(|c| container_image_maker(c).is_some());
+        if has_flink && self.has_room() && !object.is_in_template {
+            let refusals = workload_refusals(&object.kind, part);
+            self.workload_faults.extend(refusals);
+            self.workload_faults.extend(unlisted_sub_path(pod));
+        }
+
         for container in list(pod, "containers") {
             if !self.has_room() {
                 return;
@@ -294,7 +305,7 @@ impl FlinkContainers {
             let Some(image) = container.get("image").and_then(PlacedText::of) else {
                 continue;
             };
-            let Some(image_maker) = image_maker(&image.text) else {
+            let Some(image_maker) = container_image_maker(container) else {
                 continue;
             };
 

@@ -66,7 +66,7 @@ fn compose_bytes(text: &str) -> Option<u64> {
 }
 
 /// Reads a quantity as Kubernetes does: `1Gi`, `1G`, and `1600m`, which is less than two bytes.
-fn quantity_bytes(text: &str) -> Option<u64> {
+pub(super) fn quantity_bytes(text: &str) -> Option<u64> {
     let (number, unit) = split_unit(text.trim());
     let factor = match unit {
         "" => 1.0,

@@ -78,6 +78,8 @@ impl PatchTarget {
 pub struct Patches {
     targets: Vec<PatchTarget>,
     sets_namespace: bool,
+    /// True if kustomize adds labels, and with them selectors.
+    adds_labels: bool,
     renames_objects: bool,
 }
 
@@ -120,6 +122,7 @@ impl Patches {
         }
 
         patches.sets_namespace = root.get("namespace").is_some();
+        patches.adds_labels = root.get("commonLabels").or(root.get("labels")).is_some();
         patches.renames_objects = root.get("namePrefix").or(root.get("nameSuffix")).is_some();
         patches
     }
@@ -176,6 +179,7 @@ impl Patches {
             self.targets = vec![PatchTarget::UNKNOWN];
         }
         self.sets_namespace |= other.sets_namespace;
+        self.adds_labels |= other.adds_labels;
         self.renames_objects |= other.renames_objects;
     }
 
@@ -213,6 +217,10 @@ impl Patches {
             | FaultKind::Service(ServiceFault::OtherNamespace { .. }) => !self.sets_namespace,
             FaultKind::Service(_) => !changes_service && !changes_options,
             FaultKind::CountedRestarts { .. } | FaultKind::SmallLimit { .. } => !changes_workload,
+            // One configuration has the faults of all objects in its file, so each patch counts.
+            FaultKind::Workload(fault) => {
+                !fault.rests_on_missing() || self.targets.is_empty() && !self.adds_labels
+            }
             kind => !(changes_options && rests_on_missing(kind)),
         });
 

@@ -201,6 +201,10 @@ impl FlinkProcess {
                 })
                 .collect(),
             properties_node: None,
+            memory_limit: self.memory_limit.clone().map(|mut limit| {
+                limit.text.span = Span::default();
+                limit
+            }),
             ..self.clone()
         }
     }

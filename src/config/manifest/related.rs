@@ -1,6 +1,7 @@
 //! Objects that belong to objects in other files: a Deployment that mounts a ConfigMap, the session
 //! cluster of a FlinkSessionJob, and the default configuration of the Flink Kubernetes operator.
 
+use super::arguments::Role;
 use super::config_map_file::ConfigMapFile;
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
 use super::image::ImageVersion;
@@ -8,11 +9,11 @@ use super::object::{Object, SessionCluster};
 use super::object_name::ObjectName;
 use super::process::{ConfigSource, FlinkProcess};
 use super::search::search_documents;
-use super::service::Network;
+use super::service::{Network, Pod};
 use super::started::UnconfiguredProcess;
 use super::template::template_reason;
 use crate::config::entries::Entry;
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 /// What the keys of the operator's own options begin with.
@@ -60,7 +61,7 @@ impl RelatedObjects {
     pub fn read(text: &str) -> Self {
         let has_service = text.contains("Service");
         let may_have_objects = has_service
-            || ["Flink", "flink", "jobmanager."]
+            || ["Flink", "flink", "FLINK", "jobmanager", "taskmanager"]
                 .iter()
                 .any(|word| text.contains(word));
         if !may_have_objects {
@@ -115,6 +116,11 @@ impl RelatedObjects {
             }
         }
         related
+    }
+
+    /// True if the file has objects for the Flink Kubernetes operator.
+    pub fn is_for_operator(&self) -> bool {
+        !self.clusters.is_empty() || !self.operator_defaults.is_empty()
     }
 
     /// True if no object of another file can need these.
@@ -190,6 +196,35 @@ impl ObjectIndex {
         index
     }
 
+    /// True if the files have a part of a cluster, and lack a process or a ConfigMap that is mounted.
+    pub fn has_part_of_cluster(&self) -> bool {
+        let pods = || self.networks.iter().flat_map(|found| &found.item.pods);
+        let has_job_manager = pods().any(Pod::is_job_manager);
+        let has_task_manager = pods().any(|pod| pod.role() == Some(Role::TaskManager));
+        let has_service = self
+            .networks
+            .iter()
+            .any(|found| !found.item.services.is_empty());
+        let mut mounted = self.workloads.keys();
+
+        let has_any = has_job_manager || has_task_manager || !self.config_maps.is_empty();
+        let has_all = has_job_manager
+            && has_task_manager
+            && has_service
+            && mounted.all(|name| self.config_maps.contains_key(name));
+        has_any && !has_all && self.operator_defaults.is_empty() && self.clusters.is_empty()
+    }
+
+    /// True if the files have one JobManager, and no two ConfigMaps or processes with the same name.
+    pub fn has_one_cluster(&self) -> bool {
+        let pods = self.networks.iter().flat_map(|found| &found.item.pods);
+        let names: HashSet<&String> = self.workload_names.iter().collect();
+        pods.filter(|pod| pod.is_job_manager()).count() == 1
+            && names.len() == self.workload_names.len()
+            && self.config_maps.values().all(|found| found.len() == 1)
+            && !self.networks.iter().any(|found| found.item.hides_objects)
+    }
+
     /// For files whose objects get their namespace when they are applied.
     pub fn hide_namespaces(&mut self) {
         self.knows_namespaces = false;
@@ -244,6 +279,14 @@ impl ObjectIndex {
                 item: objects.network.clone(),
             });
         }
+    }
+
+    /// True if a workload of `file` mounts a ConfigMap that is the only one with its name.
+    pub(super) fn has_config_map_of(&self, workload: &ObjectName, file: &str) -> bool {
+        let mut all = self.workloads.values().flatten();
+        let found = all.find(|found| *found.file == *file && found.item.object == *workload);
+        let config_maps = found.and_then(|found| self.config_maps(&found.item.config_map));
+        config_maps.is_some_and(|config_maps| config_maps.len() == 1)
     }
 
     /// The ConfigMaps with this name. `None` if there are too many to compare them.

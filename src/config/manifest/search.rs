@@ -43,6 +43,12 @@ pub fn find(text: &str) -> Manifest {
     }
 
     manifest = search_documents(text);
+    // A template engine can add what is missing. `#@` begins an instruction for ytt.
+    if template_reason(text).is_some() || text.contains("#@") {
+        manifest.containers.workload_faults.clear();
+        manifest.network.config_maps.clear();
+    }
+
     let unconfigured = std::mem::take(&mut manifest.unconfigured);
     link_processes(&mut manifest, unconfigured, text);
     if is_about_flink(text) {

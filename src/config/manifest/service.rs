@@ -1,13 +1,18 @@
 //! The Services of Kubernetes, and the pods that they can lead to.
 
 use super::arguments::Role;
+use super::config_map_use::{ConfigMapKeys, NeededKey, needed_keys};
+use super::image::ImageVersion;
+use super::names::PROPERTIES;
 use super::object::Object;
 use super::object_name::ObjectName;
+use super::pod_container::variable;
 use super::process::FlinkProcess;
-use super::workload::{WORKLOADS, list};
+use super::workload::{WORKLOADS, container_image_maker, list, pod_spec};
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// At most this many Services and pods are kept for one file.
 const MOST_OBJECTS: usize = 300;
@@ -24,6 +29,8 @@ pub(super) struct Service {
     selector: Labels,
     /// `None` if the name leads to the pods themselves, with all of their ports.
     ports: Option<Vec<u64>>,
+    /// Why the API server refuses the Service, and what to do.
+    pub(super) refusal: Option<(&'static str, &'static str)>,
 }
 
 impl Service {
@@ -37,6 +44,7 @@ impl Service {
             name: ObjectName::of(object)?,
             place: object.name.as_ref()?.span,
             selector: labels(spec.get("selector")),
+            refusal: refusal(spec),
             // A port that fctl cannot read could be the right one.
             ports: if has_ports { numbers.collect() } else { None },
         })
@@ -64,17 +72,87 @@ impl Service {
     }
 }
 
+/// Why the API server refuses the ports of a Service, and what to do.
+fn refusal(spec: Part<'_>) -> Option<(&'static str, &'static str)> {
+    let ports: Vec<Part<'_>> = list(spec, "ports").collect();
+    let has_field = |port: &Part<'_>, key: &str| port.get(key).is_some_and(|v| !v.is_null());
+    let kind = spec.get("type").and_then(Part::text);
+
+    if ports.len() > 1
+        && ports
+            .iter()
+            .any(|port| port.is_map() && !has_field(port, "name"))
+    {
+        Some(("one of its ports has no name", "give each port a `name`"))
+    } else if matches!(kind, None | Some("ClusterIP"))
+        && ports.iter().any(|port| has_field(port, "nodePort"))
+    {
+        Some((
+            "its type allows no `nodePort`",
+            "write `type: NodePort`, or remove `nodePort`",
+        ))
+    } else {
+        None
+    }
+}
+
 /// The pods that an object starts.
 #[derive(Debug)]
 pub(super) struct Pod {
+    pub(super) object: Arc<Object>,
     /// The name of the object.
     pub(super) name: ObjectName,
     labels: Labels,
     /// What its container of Flink runs. `None` if that is not known.
     pub(super) process: Option<FlinkProcess>,
+    /// True if one of its containers has an image of Flink.
+    pub(super) is_of_flink: bool,
+    /// The image of that container and its place, if the Flink project publishes it.
+    pub(super) official_image: Option<(ImageVersion, Span)>,
+    /// The text of that container's `FLINK_PROPERTIES`.
+    pub(super) properties: String,
+    /// What a pod of Flink takes out of ConfigMaps.
+    pub(super) needed_keys: Vec<NeededKey>,
 }
 
 impl Pod {
+    fn read(
+        object: &Arc<Object>,
+        part: Part<'_>,
+        processes: &[(&str, FlinkProcess)],
+    ) -> Option<Self> {
+        let template = part.at(&["spec", "template"]).unwrap_or(part);
+        let spec = pod_spec(&object.kind, part);
+
+        // With a JobManager and a TaskManager in one pod, the JobManager counts.
+        let main = processes
+            .iter()
+            .min_by_key(|(_, process)| !process.is_job_manager());
+        let mut containers = spec.into_iter().flat_map(|spec| list(spec, "containers"));
+        let container = containers.find(|container| match main {
+            Some((name, _)) => container.get("name").and_then(Part::text) == Some(name),
+            None => container_image_maker(*container).is_some(),
+        });
+
+        let official_image = container.and_then(|container| {
+            let image = container.get("image")?;
+            let text = image.text().filter(|text| !text.contains('$'))?;
+            let version = ImageVersion::of(text).filter(|version| version.is_official)?;
+            Some((version, image.span()))
+        });
+        let properties = container.and_then(|container| variable(container, PROPERTIES));
+        Some(Self {
+            object: object.clone(),
+            name: ObjectName::of(object)?,
+            labels: labels(template.at(&["metadata", "labels"])),
+            process: main.map(|(_, process)| process.clone()),
+            is_of_flink: container.is_some(),
+            official_image,
+            properties: properties.map(|value| value.text).unwrap_or_default(),
+            needed_keys: container.and(spec).map(needed_keys).unwrap_or_default(),
+        })
+    }
+
     pub(super) fn role(&self) -> Option<Role> {
         self.process.as_ref().map(|process| process.role)
     }
@@ -89,6 +167,7 @@ impl Pod {
 pub(super) struct Network {
     pub(super) services: Vec<Service>,
     pub(super) pods: Vec<Pod>,
+    pub(super) config_maps: Vec<ConfigMapKeys>,
     /// True if the file has further Services or pods that fctl cannot read.
     pub(super) hides_objects: bool,
 }
@@ -97,10 +176,16 @@ impl Network {
     /// `processes` are those that the object starts.
     pub(super) fn add_object(
         &mut self,
-        object: &Object,
+        object: &Arc<Object>,
         part: Part<'_>,
         processes: &[(&str, FlinkProcess)],
     ) {
+        if object.kind == "ConfigMap" && self.config_maps.len() < MOST_OBJECTS {
+            let keys = object.data_keys.clone();
+            let config_map = ObjectName::of(object).map(|name| ConfigMapKeys { name, keys });
+            self.config_maps.extend(config_map);
+        }
+
         let is_workload = WORKLOADS.contains(&object.kind.as_str());
         if !is_workload && !["Pod", "Service"].contains(&object.kind.as_str()) {
             return;
@@ -114,27 +199,14 @@ impl Network {
             self.services.extend(Service::read(object, part));
             return;
         }
-        let template = if is_workload {
-            part.at(&["spec", "template"])
-        } else {
-            Some(part)
-        };
-        let labels = labels(template.and_then(|template| template.at(&["metadata", "labels"])));
-        let processes = processes.iter().map(|(_, process)| process);
-        self.pods.extend(ObjectName::of(object).map(|name| {
-            Pod {
-                name,
-                labels,
-                // With a JobManager and a TaskManager in one pod, the JobManager counts.
-                process: processes
-                    .min_by_key(|process| !process.is_job_manager())
-                    .cloned(),
-            }
-        }));
+        self.pods.extend(Pod::read(object, part, processes));
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.services.is_empty() && self.pods.is_empty() && !self.hides_objects
+        self.services.is_empty()
+            && self.pods.is_empty()
+            && self.config_maps.is_empty()
+            && !self.hides_objects
     }
 }
 

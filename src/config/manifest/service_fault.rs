@@ -4,6 +4,7 @@
 //! TaskManagers call `jobmanager.rpc.address`.
 
 use super::arguments::Role;
+use super::config_map_use::ConfigMapKeys;
 use super::container_fault::{ContainerFault, FaultKind, ServiceFault};
 use super::embedded_config::EmbeddedConfig;
 use super::job_manager_address::ADDRESS;
@@ -12,6 +13,7 @@ use super::object_name::ObjectName;
 use super::placed_text::PlacedText;
 use super::process::{ConfigSource, FlinkProcess, ImageMaker};
 use super::service::{Network, Pod, Service};
+use super::template::contains_any;
 use crate::config::entries::{Config, Origin};
 use crate::config::source::Span;
 
@@ -32,6 +34,8 @@ struct Call {
     rpc_port: u64,
     /// `None` for a random port.
     blob_port: Option<u64>,
+    /// False if a file that fctl does not see can set the ports.
+    shows_file: bool,
 }
 
 /// The Services and pods of a file, and of those around it.
@@ -73,6 +77,14 @@ impl<'a> VisibleNetwork<'a> {
     pub(super) fn pods(&self) -> impl Iterator<Item = &'a Pod> {
         let others = self.others.iter().flat_map(|(_, network)| &network.pods);
         self.own.pods.iter().chain(others)
+    }
+
+    pub(super) fn config_maps(&self) -> impl Iterator<Item = &'a ConfigMapKeys> {
+        let others = self
+            .others
+            .iter()
+            .flat_map(|(_, network)| &network.config_maps);
+        self.own.config_maps.iter().chain(others)
     }
 
     /// True if the file itself starts a TaskManager.
@@ -118,7 +130,9 @@ impl<'a> VisibleNetwork<'a> {
             })
             .collect();
         if called.is_empty() {
-            let fault = self.missing_service(&call, &job_managers)?;
+            let fault = self
+                .missing_service(&call, &job_managers)
+                .or_else(|| no_service_at_all(&call, process, &job_managers))?;
             return Some(fault_at(fault, call.address.span));
         }
 
@@ -211,6 +225,14 @@ impl<'a> VisibleNetwork<'a> {
             return None;
         }
         let text = service_text(file, service);
+        if let Some((problem, help)) = service.refusal {
+            return Some(ServiceFault::Refused {
+                service: text,
+                problem,
+                help,
+            });
+        }
+
         let mut possible_pods = self
             .pods()
             .filter(|pod| pod.role() != Some(Role::TaskManager));
@@ -243,12 +265,31 @@ impl<'a> VisibleNetwork<'a> {
             });
         }
 
-        let is_random = call.blob_port.is_none() && loads_jars && service.limits_ports();
+        let is_random =
+            call.shows_file && call.blob_port.is_none() && loads_jars && service.limits_ports();
         is_random.then(|| ServiceFault::RandomBlobPort {
             service: text,
             has_port: service.has_port(IMAGE_BLOB_PORT),
         })
     }
+}
+
+/// Reports a name that seems to mean the JobManager. Any other name can be that of a host.
+fn no_service_at_all(
+    call: &Call,
+    caller: &FlinkProcess,
+    job_managers: &[&Pod],
+) -> Option<ServiceFault> {
+    let called = &call.service.name;
+    let means_job_manager = contains_any(called, &["flink", "manager"])
+        || job_managers.iter().any(|pod| pod.name.name == *called);
+    let mut processes = job_managers.iter().flat_map(|pod| &pod.process);
+    let needs_service = caller.has_own_network && processes.all(|p| !p.uses_host_network);
+
+    let is_sure = call.shows_file && caller.shows_arguments && means_job_manager && needs_service;
+    is_sure.then(|| ServiceFault::NoServiceAtAll {
+        called: called.clone(),
+    })
 }
 
 const fn fault_at(fault: ServiceFault, place: Span) -> ContainerFault {
@@ -304,6 +345,7 @@ fn read_call(object: &Object, process: &FlinkProcess, config: Option<&Config>) -
     Some(Call {
         service: service_name(&address.text, object)?,
         address,
+        shows_file: process.config_source != ConfigSource::Unseen,
         rpc_port: port(RPC_PORT, 6123)?,
         blob_port: Some(port(BLOB_PORT, default_blob_port)?).filter(|port| *port != 0),
     })

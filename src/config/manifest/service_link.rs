@@ -1,16 +1,20 @@
 //! Reports the Services of the JobManager at the configurations of the TaskManagers that call them.
 
+use super::cluster_faults::{other_version, unused_config_map};
 use super::container_directories::unmounted_directory;
 use super::container_fault::ContainerFault;
 use super::embedded_config::{EmbeddedConfig, Manifest};
+use super::object_name::ObjectName;
+use super::process::ConfigSource;
 use super::related::ObjectIndex;
-use super::service::Network;
+use super::service::{Network, Pod};
 use super::service_fault::VisibleNetwork;
 use super::started::UnconfiguredProcess;
 use std::sync::Arc;
 
 /// Adds a configuration for the first TaskManager that has no options and does not reach its
-/// JobManager. `index` can contain the objects of the file itself.
+/// JobManager, and one for each pod that does not fit the objects around it. `index` can contain the
+/// objects of the file itself.
 pub fn add_callers(manifest: &mut Manifest, file: &str, index: &ObjectIndex) {
     let callers = std::mem::take(&mut manifest.callers);
     let Some(network) = visible_network(&manifest.network, file, index) else {
@@ -22,12 +26,44 @@ pub fn add_callers(manifest: &mut Manifest, file: &str, index: &ObjectIndex) {
         Some(empty_config(caller, fault))
     });
     manifest.inner.extend(found);
+
+    for pod in &manifest.network.pods {
+        let needed = pod.needed_keys.iter();
+        let mut faults: Vec<ContainerFault> = needed
+            .filter_map(|key| key.fault(&pod.name, network.config_maps()))
+            .collect();
+        faults.extend(other_version(pod, &network).filter(|_| index.knows_images));
+        if faults.is_empty() {
+            continue;
+        }
+
+        let is_of_pod = |inner: &EmbeddedConfig| {
+            inner.object.as_deref().and_then(ObjectName::of).as_ref() == Some(&pod.name)
+        };
+        match manifest.inner.iter_mut().find(|inner| is_of_pod(inner)) {
+            Some(inner) => inner.started.faults.extend(faults),
+            None => manifest.inner.push(pod_config(pod, faults)),
+        }
+    }
+}
+
+/// A configuration without options, for the faults of a pod.
+fn pod_config(pod: &Pod, faults: Vec<ContainerFault>) -> EmbeddedConfig {
+    let mut inner = EmbeddedConfig::without_options(pod.object.title());
+    inner.started.faults = faults;
+    EmbeddedConfig {
+        object: Some(pod.object.clone()),
+        image: pod.official_image.clone().map(|(version, _)| version),
+        ..inner
+    }
 }
 
 impl Manifest {
-    /// True if a TaskManager of the file has no options, but the address of its JobManager.
+    /// True if a TaskManager of the file has no options, but the address of its JobManager, or if
+    /// a pod can be compared with the objects around it in another way.
     pub fn has_callers(&self) -> bool {
-        !self.callers.is_empty()
+        let is_compared = |pod: &Pod| !pod.needed_keys.is_empty() || pod.official_image.is_some();
+        !self.callers.is_empty() || self.network.pods.iter().any(is_compared)
     }
 }
 
@@ -40,12 +76,25 @@ pub(super) fn add_service_faults(manifest: &mut Manifest, file: &str, index: &Ob
     for inner in &mut manifest.inner {
         // Such a configuration was only made for its faults.
         if !inner.config.entries.is_empty() {
-            let fault = network.fault_of_config(inner);
-            inner.started.faults.extend(fault);
+            if !is_checked_at_config_map(inner, file, index) {
+                let fault = network.fault_of_config(inner);
+                inner.started.faults.extend(fault);
+            }
             let fault = unmounted_directory(inner, &network);
+            inner.started.faults.extend(fault);
+            let fault = unused_config_map(inner, &network);
             inner.started.faults.extend(fault);
         }
     }
+}
+
+/// True for the arguments of a container that mounts a ConfigMap of another file. Only that file shows
+/// the ports, and whether high availability is on.
+fn is_checked_at_config_map(inner: &EmbeddedConfig, file: &str, index: &ObjectIndex) -> bool {
+    let name = inner.object.as_deref().and_then(ObjectName::of);
+    let mut processes = inner.started.processes.iter();
+    processes.any(|process| process.config_source == ConfigSource::Unseen)
+        && name.is_some_and(|name| index.has_config_map_of(&name, file))
 }
 
 fn visible_network<'a>(

@@ -5,6 +5,8 @@ use super::called_script::{arguments_after_preparation, start_script_arguments};
 use super::image::is_own_tag;
 use super::names::PROPERTIES;
 use super::placed_text::PlacedText;
+pub(super) use super::pod_container::covers_config;
+use super::pod_container::{config_mount, has_signs_of_flink, meant_role, statefun_arguments};
 use super::probe::read_probes;
 use super::process::{ConfigSource, Disk, FlinkProcess, ImageMaker, ProcessMount};
 use crate::config::source::Span;
@@ -27,9 +29,6 @@ const PRIVATE_VOLUMES: [&str; 2] = ["emptyDir", "ephemeral"];
 /// At most this many containers, variables or arguments are read for one object. Aliases could repeat
 /// for ever.
 const MOST_ITEMS: usize = 200;
-
-/// Where the images have the configuration.
-const CONFIG_DIRECTORIES: [&str; 2] = ["/opt/flink/conf", "/opt/bitnami/flink/conf"];
 
 /// The processes of an object of Kubernetes, each with the name of its container.
 pub(super) fn read_object<'a>(kind: &str, object: Part<'a>) -> Vec<(&'a str, FlinkProcess)> {
@@ -126,7 +125,9 @@ struct Pod<'a> {
 impl<'a> Pod<'a> {
     fn read_container(&self, container: Part<'a>) -> Option<FlinkProcess> {
         let mounts: Vec<Part<'a>> = list(container, "volumeMounts").collect();
-        let mounted_source = self.config_source(&mounts);
+        let maker = container_image_maker(container)?;
+        let config_mount = config_mount(container, &mounts, maker);
+        let mounted_source = config_mount.map(|mount| self.config_source(mount));
         let mut variables = read_variables(container.get("env"));
         let mut entrypoint = words(container.get("command"));
         let mut arguments = words(container.get("args"));
@@ -134,11 +135,25 @@ impl<'a> Pod<'a> {
         let is_role = entrypoint
             .first()
             .is_some_and(|word| role_of(&word.text).is_some());
-        if is_role && image_maker(image) == Some(ImageMaker::Flink) {
+        if is_role && maker == ImageMaker::Flink {
             // MA017 reports `command: [jobmanager]`. The other rules check what was meant.
             arguments = [std::mem::take(&mut entrypoint), arguments].concat();
         }
+        if entrypoint.is_empty()
+            && maker == ImageMaker::Other
+            && arguments
+                .first()
+                .is_none_or(|word| word.text.starts_with('-'))
+            && let Some(first_words) = statefun_arguments(container)
+        {
+            arguments = [first_words, arguments].concat();
+        }
         if matches!(mounted_source, Some(ConfigSource::ConfigMap(_))) {
+            // MA017 reports a container without a command, too.
+            if entrypoint.is_empty() && arguments.is_empty() && maker == ImageMaker::Flink {
+                arguments.extend(meant_role(container));
+            }
+
             // The start script cannot add them to a mounted file, so their value does not count.
             variables.retain(|variable| variable.name != PROPERTIES || variable.value.is_some());
 
@@ -156,10 +171,10 @@ impl<'a> Pod<'a> {
             variables,
             has_unseen_variables: container.get("envFrom").is_some(),
         };
-        let process = setup.process()?;
+        let process = setup.process_of(maker)?;
         Some(FlinkProcess {
             config_source: mounted_source.unwrap_or(process.config_source),
-            listed_keys: self.listed_keys(&mounts),
+            listed_keys: config_mount.map_or_else(Vec::new, |mount| self.listed_keys(mount)),
             probes: read_probes(container, self.has_one_container),
             mounts: mounts
                 .iter()
@@ -197,12 +212,8 @@ impl<'a> Pod<'a> {
     }
 
     /// The keys that the volume of the configuration takes out of its ConfigMap.
-    fn listed_keys(&self, mounts: &[Part<'a>]) -> Vec<String> {
-        let path = |mount: Part<'a>| mount.get("mountPath")?.text();
-        let mut covering = mounts
-            .iter()
-            .filter(|mount| path(**mount).is_some_and(covers_config));
-        let volume = covering.next().and_then(|mount| self.volume(*mount));
+    fn listed_keys(&self, mount: Part<'a>) -> Vec<String> {
+        let volume = self.volume(mount);
         let Some(config_map) = volume.and_then(|volume| volume.get("configMap")) else {
             return Vec::new();
         };
@@ -214,18 +225,32 @@ impl<'a> Pod<'a> {
         keys.map(str::to_owned).collect()
     }
 
-    /// What a volume puts in the place of the image's configuration. `None` if there is no such volume.
-    fn config_source(&self, mounts: &[Part<'a>]) -> Option<ConfigSource> {
-        let path = |mount: Part<'a>| mount.get("mountPath")?.text();
-        let mut covering = mounts
-            .iter()
-            .filter(|mount| path(**mount).is_some_and(covers_config));
-        let volume = self.volume(*covering.next()?);
+    /// What a volume puts in the place of the image's configuration.
+    fn config_source(&self, mount: Part<'a>) -> ConfigSource {
+        let volume = self.volume(mount);
         let map_name = volume.and_then(|volume| volume.at(&["configMap", "name"])?.text());
-        Some(map_name.map_or(ConfigSource::Unseen, |name| {
+        map_name.map_or(ConfigSource::Unseen, |name| {
             ConfigSource::ConfigMap(name.to_owned())
-        }))
+        })
     }
+}
+
+/// `None` for a container of a pod that does not seem to run Flink. The image can have any name.
+pub(super) fn container_image_maker(container: Part<'_>) -> Option<ImageMaker> {
+    image_maker(container.get("image")?.text()?).or_else(|| {
+        let command = [
+            words(container.get("command")),
+            words(container.get("args")),
+        ]
+        .concat();
+        let has_role = command
+            .iter()
+            .take(2)
+            .any(|word| role_of(&word.text).is_some())
+            || start_script_arguments(&command).is_some()
+            || statefun_arguments(container).is_some();
+        (has_role && has_signs_of_flink(container)).then_some(ImageMaker::Other)
+    })
 }
 
 /// Variables with options for each JVM.
@@ -283,12 +308,8 @@ impl Variable<'_> {
 }
 
 impl ContainerSetup<'_> {
-    /// `None` for a container that runs something else, or a script of its own.
-    pub(super) fn process(&self) -> Option<FlinkProcess> {
-        self.process_of(image_maker(self.image)?)
-    }
-
-    /// The process, if it is known that the image contains Flink.
+    /// The process, if it is known that the image contains Flink. `None` for a container that runs
+    /// something else, or a script of its own.
     pub(super) fn process_of(&self, image_maker: ImageMaker) -> Option<FlinkProcess> {
         let command = [&self.entrypoint[..], &self.arguments].concat();
         let after_preparation = arguments_after_preparation(&command);
@@ -531,17 +552,6 @@ pub(super) fn read_variables(part: Option<Part<'_>>) -> Vec<Variable<'_>> {
         })
     });
     pairs.chain(items).collect()
-}
-
-/// True if a volume at this path hides the configuration of the image.
-pub(super) fn covers_config(path: &str) -> bool {
-    let path = path.trim_end_matches('/');
-    CONFIG_DIRECTORIES.iter().any(|directory| {
-        let is_above = directory.strip_prefix(path);
-        let name = path.strip_prefix(directory);
-        is_above.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-            || name.is_some_and(|name| ["/flink-conf.yaml", "/config.yaml"].contains(&name))
-    })
 }
 
 /// The volumes of a pod by their names.

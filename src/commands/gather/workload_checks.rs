@@ -1,0 +1,181 @@
+//! Removes the faults of Kubernetes manifests that scripts, Dockerfiles and other manifests of the
+//! project refute.
+
+use super::containers::read_text;
+use super::directory_names::is_dockerfile_name;
+use super::file_text::FileText;
+use super::files_around::{is_script, is_yaml};
+use super::kustomize;
+use super::project_files::ProjectFiles;
+use crate::config::dockerfile;
+use crate::config::manifest::{
+    ContainerFault, DerivedImage, FaultKind, Manifest, ServiceFault, WorkloadFault, contains_any,
+    file_name,
+};
+use crate::io::Bounds;
+use std::cell::LazyCell;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// With more text than this in its manifests and scripts, a project counts as unknown.
+const MOST_BYTES: usize = 20_000_000;
+
+/// Removes the faults that the project refutes. Without a project, uncertain faults are removed.
+pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest) {
+    let bounds = &text.file.bounds;
+    let is_patch = LazyCell::new(|| kustomize::is_patch(text));
+    let project = LazyCell::new(|| {
+        let path = bounds.real_path(text.path.as_deref()?)?;
+        Project::cached(project_directory(&path, bounds)?)
+    });
+
+    let is_true = |fault: &ContainerFault| match &fault.kind {
+        FaultKind::Workload(fault) if fault.rests_on_missing() && *is_patch => false,
+        FaultKind::Workload(WorkloadFault::MissingKey { key, .. }) => !project
+            .as_ref()
+            .is_some_and(|project| project.may_add_key(key)),
+        FaultKind::Workload(WorkloadFault::UnusedConfigMap { name, .. }) => project
+            .as_ref()
+            .is_some_and(|project| !project.may_use_config_map(name)),
+        FaultKind::Workload(WorkloadFault::SmallLimitOfOwnImage { image, .. }) => project
+            .as_ref()
+            .is_some_and(|project| project.keeps_sizes(image)),
+        FaultKind::Service(ServiceFault::NoServiceAtAll { called }) => project
+            .as_ref()
+            .is_some_and(|project| !project.may_create_service(called)),
+        _ => true,
+    };
+    manifest.inner.retain_mut(|inner| {
+        let had_faults = !inner.started.faults.is_empty();
+        inner.started.faults.retain(is_true);
+        !(had_faults && inner.started.faults.is_empty() && inner.is_only_for_faults())
+    });
+}
+
+/// The Git repository of a file or directory, or else the directory that is searched.
+pub(super) fn project_directory<'a>(real_path: &'a Path, bounds: &Bounds) -> Option<&'a Path> {
+    let levels = || {
+        let all = real_path.ancestors();
+        all.take_while(|level| bounds.contain_real_path(level))
+    };
+    let repository = levels().find(|level| level.join(".git").exists());
+    repository.or_else(|| levels().last().filter(|_| bounds.is_search()))
+}
+
+/// The files of a project that can create objects or images.
+struct Project {
+    files: Vec<(PathBuf, String)>,
+}
+
+impl Project {
+    /// Only the last project is remembered: a search finishes one before it begins the next.
+    fn cached(directory: &Path) -> Option<Arc<Self>> {
+        static LAST: Mutex<Option<(PathBuf, Option<Arc<Project>>)>> = Mutex::new(None);
+
+        let mut last = LAST.lock().unwrap_or_else(PoisonError::into_inner);
+        if last.as_ref().is_none_or(|(known, _)| known != directory) {
+            *last = Some((directory.to_owned(), Self::read(directory).map(Arc::new)));
+        }
+        last.as_ref()?.1.clone()
+    }
+
+    /// `None` if the project is too large.
+    fn read(directory: &Path) -> Option<Self> {
+        let listing = Some(ProjectFiles::below(directory)).filter(|found| found.is_complete)?;
+        let is_wanted = |path: &PathBuf| {
+            let extension = path.extension().unwrap_or_default();
+            is_yaml(path)
+                || is_script(path)
+                || ["tf", "tpl", "template"].iter().any(|e| extension == *e)
+        };
+
+        let mut files = Vec::new();
+        let mut room = MOST_BYTES;
+        for path in listing.files.into_iter().filter(is_wanted) {
+            let text = read_text(&path).unwrap_or_default();
+            room = room.checked_sub(text.len())?;
+            files.push((path, text));
+        }
+        Some(Self { files })
+    }
+
+    fn texts(&self) -> impl Iterator<Item = &str> {
+        self.files.iter().map(|(_, text)| text.as_str())
+    }
+
+    /// True if a command that creates a ConfigMap names the key, or takes a whole directory.
+    fn may_add_key(&self, key: &str) -> bool {
+        let sources = self
+            .texts()
+            .flat_map(|text| text.split("--from-file").skip(1));
+        let mut paths =
+            sources.filter_map(|rest| rest.trim_start_matches('=').split_whitespace().next());
+        paths.any(|path| path.contains(key) || path.contains('$') || !file_name(path).contains('.'))
+    }
+
+    /// True if a volume, a variable or a command can refer to the ConfigMap.
+    fn may_use_config_map(&self, name: &str) -> bool {
+        const REFERENCES: [&str; 4] = [
+            "configMap:",
+            "configMapRef",
+            "configMapKeyRef",
+            "config_map",
+        ];
+
+        self.texts().filter(|text| text.contains(name)).any(|text| {
+            let lines: Vec<&str> = text.lines().collect();
+            let starts = (0..lines.len()).filter(|at| contains_any(lines[*at], &REFERENCES));
+            // The name can follow a list of `items`.
+            let mut following = starts.flat_map(|at| lines[at..].iter().take(30));
+            following.any(|line| has_word(line, name))
+        })
+    }
+
+    /// True if a manifest has a Service with this name, or a command can create one.
+    fn may_create_service(&self, name: &str) -> bool {
+        const COMMANDS: [&str; 4] = [" expose ", "create service", "create svc", "hostAliases"];
+
+        let is_service = |document: &str| {
+            let mut lines = document
+                .lines()
+                .map(|line| line.trim().trim_end_matches(['"', '\'']));
+            let has_kind = lines.any(|line| line.contains("kind:") && line.ends_with("Service"));
+            let mut names = document.lines().filter(|line| line.contains("name"));
+            (has_kind || document.contains("kubernetes_service"))
+                && names.any(|line| has_word(line, name) || line.contains('$'))
+        };
+        self.texts().any(|text| {
+            let mut commands = text.lines().filter(|line| contains_any(line, &COMMANDS));
+            commands.any(|line| contains_any(line, &["kubectl", "oc ", "hostAliases"]))
+                || text.split("\n---").any(is_service)
+        })
+    }
+
+    /// True if the project builds the image, and each of its images of Flink keeps the options of the
+    /// Flink project's.
+    fn keeps_sizes(&self, image: &str) -> bool {
+        let name = file_name(image).split(':').next().unwrap_or(image);
+        let is_built = self.texts().any(|text| {
+            let mut lines = text.lines();
+            lines.any(|line| line.contains("build") && line.contains(name))
+                || text.contains("build") && !text.contains("apiVersion") && text.contains(image)
+        });
+
+        let dockerfiles = self.files.iter().filter(|(path, text)| {
+            is_dockerfile_name(file_name(&path.to_string_lossy())) && text.contains("flink")
+        });
+        let images: Vec<_> = dockerfiles
+            .filter_map(|(_, text)| dockerfile::read(text, None, &[]))
+            .filter(|built| built.base.contains("flink") || built.distribution.is_some())
+            .collect();
+        let keeps_options =
+            |built| DerivedImage::of(built).is_some_and(DerivedImage::keeps_configuration);
+        is_built && !images.is_empty() && images.iter().all(keeps_options)
+    }
+}
+
+/// True if the line has the name of an object, and not only a longer one.
+fn has_word(line: &str, name: &str) -> bool {
+    let mut words = line.split(|c: char| !c.is_ascii_alphanumeric() && !"-.".contains(c));
+    words.any(|word| word == name)
+}

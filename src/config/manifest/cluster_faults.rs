@@ -1,0 +1,92 @@
+//! Faults that only show when the JobManager, the TaskManagers and the ConfigMaps are compared.
+
+use super::arguments::Role;
+use super::container_fault::ContainerFault;
+use super::embedded_config::EmbeddedConfig;
+use super::image::{ImageVersion, minor_release};
+use super::process::ConfigSource;
+use super::related::config_map_name;
+use super::service::Pod;
+use super::service_fault::VisibleNetwork;
+use super::workload_fault::WorkloadFault;
+
+/// Options without which a cluster loses state, each with its other names.
+const IMPORTANT_OPTIONS: [&[&str]; 3] = [
+    &["high-availability.type", "high-availability"],
+    &["execution.checkpointing.dir", "state.checkpoints.dir"],
+    &["execution.checkpointing.interval"],
+];
+
+/// Reports a ConfigMap with an important option, if the JobManager beside it starts with the file of
+/// its image and lacks that option.
+pub(super) fn unused_config_map(
+    inner: &EmbeddedConfig,
+    network: &VisibleNetwork<'_>,
+) -> Option<ContainerFault> {
+    let name = config_map_name(inner).filter(|_| inner.started.processes.is_empty())?;
+    let job_managers: Vec<&Pod> = network.pods().filter(|pod| pod.is_job_manager()).collect();
+    let has_image_file = |pod: &&Pod| {
+        let mut processes = pod.process.iter();
+        processes.any(|p| p.config_source == ConfigSource::Image && p.shows_arguments)
+    };
+    if job_managers.is_empty() || !job_managers.iter().all(has_image_file) {
+        return None;
+    }
+
+    let is_set = |key: &&str| {
+        let mut processes = job_managers.iter().flat_map(|pod| &pod.process);
+        job_managers.iter().any(|pod| pod.properties.contains(key))
+            || processes.any(|p| p.properties.iter().any(|property| property.key == *key))
+    };
+    let lost = IMPORTANT_OPTIONS
+        .into_iter()
+        .filter(|names| !names.iter().any(is_set));
+    let mut entries = lost.flatten().filter_map(|key| inner.config.get(key));
+    let entry = entries.find(|entry| !entry.text().trim().eq_ignore_ascii_case("none"))?;
+
+    let fault = WorkloadFault::UnusedConfigMap {
+        name: name.name,
+        option: entry.key.clone(),
+    };
+    let place = inner.object.as_ref()?.name.as_ref()?.span;
+    Some(ContainerFault::of_workload(fault, place))
+}
+
+/// Reports a TaskManager if each JobManager around it has an image of the Flink project whose version
+/// does not fit.
+pub(super) fn other_version(pod: &Pod, network: &VisibleNetwork<'_>) -> Option<ContainerFault> {
+    let (own, place) = pod.official_image.as_ref()?;
+    if pod.role() != Some(Role::TaskManager) {
+        return None;
+    }
+
+    // A pod with a script of its own can be the JobManager, too.
+    let others = network
+        .pods()
+        .filter(|other| other.is_of_flink && other.name.may_share_namespace(&pod.name));
+    let candidates = others.filter(|other| other.role() != Some(Role::TaskManager));
+    let mut job_manager = None;
+    for candidate in candidates {
+        let (image, _) = candidate.official_image.as_ref()?;
+        if rpc_generation(own) == rpc_generation(image) {
+            return None;
+        }
+        job_manager = job_manager.or(candidate.is_job_manager().then_some(image));
+    }
+
+    let fault = WorkloadFault::OtherVersion {
+        job_manager: job_manager?.image.clone(),
+        task_manager: own.image.clone(),
+    };
+    Some(ContainerFault::of_workload(fault, *place))
+}
+
+/// Flink 1.18 replaced Akka by Pekko, and Flink 2 changed the messages between the processes. A
+/// TaskManager does not register across these steps. One of 1.20 registers at a JobManager of 1.19.
+fn rpc_generation(image: &ImageVersion) -> u8 {
+    match minor_release(&image.release) {
+        Some(release) if release < (1, 18) => 0,
+        Some((1, _)) => 1,
+        _ => 2,
+    }
+}

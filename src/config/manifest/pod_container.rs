@@ -1,0 +1,131 @@
+//! Recognises Flink in a container of Kubernetes whose image or command does not name it, and finds
+//! the mount with its configuration.
+
+use super::names::PROPERTIES;
+use super::placed_text::PlacedText;
+use super::process::ImageMaker;
+use crate::config::yaml::document::Part;
+
+/// Where the images have the configuration.
+const CONFIG_DIRECTORIES: [&str; 2] = ["/opt/flink/conf", "/opt/bitnami/flink/conf"];
+
+/// At most this many variables, mounts and ports are read.
+const MOST_ITEMS: usize = 200;
+
+/// The values of one field in the items of a container's list.
+fn texts<'a>(container: Part<'a>, list: &str, field: &str) -> Vec<&'a str> {
+    let items = container.get(list).into_iter().flat_map(Part::items);
+    let values = items.take(MOST_ITEMS).filter_map(|item| item.get(field));
+    values.filter_map(Part::text).collect()
+}
+
+/// The value of a variable, if the manifest shows it.
+pub(super) fn variable(container: Part<'_>, name: &str) -> Option<PlacedText> {
+    let mut items = container.get("env")?.items().take(MOST_ITEMS);
+    let found = items.find(|item| item.get("name").and_then(Part::text) == Some(name))?;
+    PlacedText::of(found.get("value")?)
+}
+
+/// True if a container has a variable, a directory or a port of Flink. `args: [taskmanager]` alone
+/// can start any program.
+pub(super) fn has_signs_of_flink(container: Part<'_>) -> bool {
+    let is_variable = |name: &&str| [PROPERTIES, "JOB_MANAGER_RPC_ADDRESS"].contains(name);
+    let is_directory = |path: &&str| path.starts_with("/opt/flink/");
+    let is_port = |port: &&str| ["6122", "6123"].contains(port);
+
+    texts(container, "env", "name").iter().any(is_variable)
+        || texts(container, "volumeMounts", "mountPath")
+            .iter()
+            .any(is_directory)
+        || texts(container, "ports", "containerPort")
+            .iter()
+            .any(is_port)
+}
+
+/// The first arguments with which Flink's own image starts the process that a container of Stateful
+/// Functions starts. Its script, `docker-entry-point.sh`, reads `ROLE` and `MASTER_HOST`.
+pub(super) fn statefun_arguments(container: Part<'_>) -> Option<Vec<PlacedText>> {
+    let (role, host) = (
+        variable(container, "ROLE")?,
+        variable(container, "MASTER_HOST")?,
+    );
+    // That script does not read the variable, so it is for another one.
+    if texts(container, "env", "name").contains(&PROPERTIES) {
+        return None;
+    }
+
+    let word = match role.text.as_str() {
+        "master" => "standalone-job",
+        "worker" => "taskmanager",
+        _ => return None,
+    };
+    Some(vec![
+        PlacedText {
+            text: word.to_owned(),
+            span: role.span,
+        },
+        PlacedText {
+            text: format!("-Djobmanager.rpc.address={}", host.text),
+            span: host.span,
+        },
+    ])
+}
+
+/// The argument that a container without one needs, judging by its name.
+pub(super) fn meant_role(container: Part<'_>) -> Option<PlacedText> {
+    let name = PlacedText::of(container.get("name")?)?;
+    let letters = name.text.replace('-', "");
+    let mut roles = ["jobmanager", "taskmanager"].into_iter();
+    Some(PlacedText {
+        text: roles.find(|role| letters.ends_with(role))?.to_owned(),
+        span: name.span,
+    })
+}
+
+/// True for the configuration of a Flink that somebody unpacked into an image: `/flink/conf`,
+/// `/opt/flink-1.17.2/conf`.
+fn is_unpacked_config(path: &str) -> bool {
+    let home = path.trim_end_matches('/').strip_suffix("/conf");
+    let Some((parent, name)) = home.and_then(|home| home.rsplit_once('/')) else {
+        return false;
+    };
+    let is_flink = name == "flink" || name.starts_with("flink-1") || name.starts_with("flink-2");
+    is_flink && ["", "/opt", "/usr/local"].contains(&parent)
+}
+
+/// The mount from which the process of a container reads its configuration.
+pub(super) fn config_mount<'a>(
+    container: Part<'a>,
+    mounts: &[Part<'a>],
+    maker: ImageMaker,
+) -> Option<Part<'a>> {
+    let find = |is_wanted: &dyn Fn(&str) -> bool| {
+        let mut all = mounts.iter().copied();
+        all.find(|mount| {
+            mount
+                .get("mountPath")
+                .and_then(Part::text)
+                .is_some_and(is_wanted)
+        })
+    };
+
+    let directory = variable(container, "FLINK_CONF_DIR");
+    let directory = directory
+        .as_ref()
+        .map(|value| value.text.trim_end_matches('/'));
+    let is_own_image = maker == ImageMaker::Other;
+    find(&|path| Some(path.trim_end_matches('/')) == directory)
+        .or_else(|| find(&covers_config))
+        .or_else(|| find(&|path| is_own_image && directory.is_none() && is_unpacked_config(path)))
+}
+
+/// True if a volume at this path hides the configuration of the image.
+pub(super) fn covers_config(path: &str) -> bool {
+    let path = path.trim_end_matches('/');
+    CONFIG_DIRECTORIES.iter().any(|directory| {
+        let is_above = directory.strip_prefix(path);
+        let name = path.strip_prefix(directory);
+        is_above.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+            || name.is_some_and(|name| ["/flink-conf.yaml", "/config.yaml"].contains(&name))
+    })
+}

@@ -1,0 +1,126 @@
+//! The findings about objects of Kubernetes that start Flink. Each function belongs to one rule.
+
+use super::{Findings, Subject};
+use crate::config::manifest::{ContainerFault, FaultKind, WorkloadFault};
+use crate::report::Severity;
+
+/// The faults of workloads that were given to this configuration.
+pub(super) fn faults<'a>(
+    subject: &'a Subject<'_>,
+) -> impl Iterator<Item = (&'a ContainerFault, &'a WorkloadFault)> {
+    let all = subject.target.started.faults.iter();
+    all.filter_map(|fault| match &fault.kind {
+        FaultKind::Workload(kind) => Some((fault, kind)),
+        _ => None,
+    })
+}
+
+/// KY009
+pub(super) fn report_refused_values(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for (fault, kind) in faults(subject) {
+        if let WorkloadFault::Refused { problem, help }
+        | WorkloadFault::Incomplete { problem, help } = kind
+        {
+            let message = format!("{problem}: the API server refuses the object");
+            findings
+                .at(Severity::Error, fault.place, message)
+                .also(fault.other_places.iter().copied(), "refused, too")
+                .help(help.clone());
+        }
+    }
+}
+
+/// KY012
+pub(super) fn report_unknown_fields(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for (fault, kind) in faults(subject) {
+        let WorkloadFault::UnknownField { field, owner, help } = kind else {
+            continue;
+        };
+
+        // A newer Kubernetes can have a field that is similar to no known one.
+        let (severity, help) = match help {
+            Some(help) => (Severity::Error, help.as_str()),
+            None => (
+                Severity::Warning,
+                "delete it; `kubectl explain` lists the fields",
+            ),
+        };
+        let message =
+            format!("`{field}` is no field of {owner}: `kubectl apply` refuses the object");
+        findings
+            .at(severity, fault.place, message)
+            .also(fault.other_places.iter().copied(), "refused, too")
+            .help(help);
+    }
+}
+
+/// KY013. Of several keys that a pod lacks, the first one is reported.
+pub(super) fn report_missing_files(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    const EMPTY: &str = "Kubernetes mounts an empty directory instead of the file";
+
+    let found = faults(subject).find_map(|(fault, kind)| match kind {
+        WorkloadFault::MissingKey {
+            config_map,
+            key,
+            is_item,
+        } => {
+            let effect = if *is_item {
+                "the pod does not start"
+            } else {
+                EMPTY
+            };
+            let message = format!("the ConfigMap `{config_map}` has no `{key}`: {effect}");
+            Some((
+                fault,
+                message,
+                "add this file to the ConfigMap, or correct the name",
+            ))
+        }
+        WorkloadFault::UnlistedSubPath { sub_path } => {
+            let message = format!("the `items` of the volume have no path `{sub_path}`: {EMPTY}");
+            Some((
+                fault,
+                message,
+                "add this file to the `items`, or correct the `subPath`",
+            ))
+        }
+        _ => None,
+    });
+    if let Some((fault, message, help)) = found {
+        findings
+            .at(Severity::Error, fault.place, message)
+            .help(help);
+    }
+}
+
+/// CF013
+pub(super) fn report_unused_config_map(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for (fault, kind) in faults(subject) {
+        if let WorkloadFault::UnusedConfigMap { name, option } = kind {
+            let message = format!(
+                "no pod mounts the ConfigMap `{name}`: `{option}` and its other options do not reach Flink"
+            );
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .help("mount it at /opt/flink/conf, or move the options that you need into `FLINK_PROPERTIES`");
+        }
+    }
+}
+
+/// KY019
+pub(super) fn report_other_version(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for (fault, kind) in faults(subject) {
+        if let WorkloadFault::OtherVersion {
+            job_manager,
+            task_manager,
+        } = kind
+        {
+            let message = format!(
+                "the TaskManager has `{task_manager}`, and the JobManager `{job_manager}`: with these Flink versions, no TaskManager registers"
+            );
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .help("use the same image for both");
+        }
+    }
+}
