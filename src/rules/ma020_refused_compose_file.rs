@@ -14,6 +14,8 @@ pub(super) static RULE: Rule = Rule {
 Compose files that start Flink:
 
 - A key stands twice in one map.
+- A key is misspelt or at the wrong place, for example a service below `networks`.
+- `ports`, `volumes`, `environment` or a similar key is empty, or has a single value instead of a list.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`.
 - `container_name` is set for a service with several containers, or for two services.
@@ -53,6 +55,14 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
         let (message, help) = match refusal {
+            Refusal::UnknownKey { key, parent, help } => (
+                format!("{parent} cannot have the key {key}: Docker Compose refuses the file"),
+                help.clone(),
+            ),
+            Refusal::WrongType { key, expected } => (
+                format!("`{key}` is not {expected}: Docker Compose refuses the file"),
+                format!("write {expected} below it, or delete it"),
+            ),
             Refusal::DoubleKey { key } => (
                 format!("{key} stands twice in the same map: Docker Compose refuses the file"),
                 "merge both into one, or delete one of them".to_owned(),

@@ -14,6 +14,7 @@ mod circumstances;
 mod clean;
 mod cli;
 mod cluster;
+mod compose_samples;
 mod compose_services;
 mod diff;
 mod docs;

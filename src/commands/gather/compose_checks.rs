@@ -52,6 +52,7 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         FaultKind::HiddenJars { directory } => path
             .as_deref()
             .is_some_and(|path| lacks_flink_jars(path, directory, bounds)),
+        FaultKind::RefusedFile(Refusal::WrongType { .. }) => !*is_merged,
         FaultKind::UnknownHost { .. } | FaultKind::SeparateNetworks { .. } => {
             path.is_some() && !*is_merged
         }

@@ -1,5 +1,6 @@
 //! Finds out why Docker Compose refuses a file. Tested with `docker-compose config` of version 2.
 
+use super::compose_schema::schema_refusal;
 use super::container_fault::{ContainerFault, FaultKind, Refusal};
 use super::image::known_text;
 use super::workload::list;
@@ -17,6 +18,7 @@ pub(super) fn find_refusal(root: Part<'_>) -> Option<ContainerFault> {
         return None;
     }
     let (refusal, place) = double_key(root)
+        .or_else(|| schema_refusal(root))
         .or_else(|| undefined_name(root, services))
         .or_else(|| shared_name(services))?;
     Some(ContainerFault::new(FaultKind::RefusedFile(refusal), place))

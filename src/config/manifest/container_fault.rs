@@ -200,6 +200,14 @@ pub enum Refusal {
         section: &'static str,
         name: String,
     },
+    /// The schema does not have this key. `parent` is a text such as `the service jobmanager`.
+    UnknownKey {
+        key: String,
+        parent: String,
+        help: String,
+    },
+    /// The value of a key is not what is `expected`: `a list`.
+    WrongType { key: String, expected: &'static str },
     /// Several containers would have this name.
     SharedName { name: String },
     /// The directory from which a service builds its image does not exist.

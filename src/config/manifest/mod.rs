@@ -16,6 +16,7 @@ mod collector;
 mod compose;
 mod compose_file;
 mod compose_refusal;
+mod compose_schema;
 mod config_map_file;
 mod config_map_use;
 mod configured_container;

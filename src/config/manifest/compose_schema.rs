@@ -1,0 +1,174 @@
+//! Finds keys and values that the schema of Docker Compose does not allow. The lists are those of the
+//! schema in Docker Compose 5.5.
+
+use super::container_fault::Refusal;
+use crate::config::source::Span;
+use crate::config::yaml::document::Part;
+use strsim::osa_distance;
+
+/// At most this many entries of a map are read.
+const MOST_ENTRIES: usize = 200;
+
+const FILE_KEYS: &str = "configs include models name networks secrets services version volumes";
+
+const SERVICE_KEYS: &str = "\
+    annotations attach blkio_config build cap_add cap_drop cgroup cgroup_parent command configs \
+    container_name cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares \
+    cpus cpuset credential_spec depends_on deploy develop device_cgroup_rules devices dns dns_opt \
+    dns_search domainname entrypoint env_file environment expose extends external_links extra_hosts \
+    gpus group_add healthcheck hostname image init ipc isolation label_file labels links logging \
+    mac_address mem_limit mem_reservation mem_swappiness memswap_limit models network_mode networks \
+    oom_kill_disable oom_score_adj pid pids_limit platform ports post_start pre_start pre_stop \
+    privileged profiles provider pull_policy pull_refresh_after read_only restart runtime scale secrets \
+    security_opt shm_size stdin_open stop_grace_period stop_signal storage_opt sysctls tmpfs tty ulimits \
+    use_api_socket user userns_mode uts volumes volumes_from working_dir";
+
+/// The maps inside of a service, each with its keys.
+const SERVICE_MAPS: [(&str, &str); 2] = [
+    (
+        "deploy",
+        "endpoint_mode labels mode placement replicas resources restart_policy rollback_config update_config",
+    ),
+    (
+        "healthcheck",
+        "disable interval retries start_interval start_period test timeout",
+    ),
+];
+
+/// The sections beside `services`, each with the keys of its entries.
+const SECTIONS: [(&str, &str); 2] = [
+    (
+        "networks",
+        "attachable driver driver_opts enable_ipv4 enable_ipv6 external internal ipam labels name",
+    ),
+    ("volumes", "driver driver_opts external labels name"),
+];
+
+/// The keys of a service that need a list.
+const LISTS: [&str; 4] = ["expose", "links", "ports", "volumes"];
+
+/// The keys of a service that need a list or a map.
+const COLLECTIONS: [&str; 3] = ["depends_on", "environment", "networks"];
+
+/// The first key or value that Docker Compose does not allow. `None` for a file of another program.
+pub(super) fn schema_refusal(root: Part<'_>) -> Option<(Refusal, Span)> {
+    if let Some((key, value)) = unknown_entry(root, FILE_KEYS) {
+        // Other programs have `services` beside keys of their own.
+        let is_mistake = is_service(value) || similar_key(key.text()?, FILE_KEYS).is_some();
+        return is_mistake.then(|| unknown_key(key, value, "the file", FILE_KEYS));
+    }
+
+    let mut services = entries(root.get("services")?);
+    let in_service = services.find_map(|(name, service)| service_refusal(name, service));
+    in_service.or_else(|| {
+        let mut sections = SECTIONS.into_iter();
+        sections.find_map(|(section, keys)| section_refusal(root, section, keys))
+    })
+}
+
+fn service_refusal(name: Part<'_>, service: Part<'_>) -> Option<(Refusal, Span)> {
+    let service_name = name.text()?;
+    if let Some((key, value)) = unknown_entry(service, SERVICE_KEYS) {
+        if SECTIONS.iter().any(|(section, _)| *section == service_name) {
+            let refusal = Refusal::UnknownKey {
+                key: service_name.to_owned(),
+                parent: "`services`".to_owned(),
+                help: "move it to the beginning of the line".to_owned(),
+            };
+            return Some((refusal, name.span()));
+        }
+        let parent = format!("the service {service_name}");
+        return Some(unknown_key(key, value, &parent, SERVICE_KEYS));
+    }
+
+    let in_map = SERVICE_MAPS.into_iter().find_map(|(map, keys)| {
+        let (key, value) = unknown_entry(service.get(map)?, keys)?;
+        Some(unknown_key(key, value, &format!("`{map}`"), keys))
+    });
+    in_map.or_else(|| {
+        entries(service).find_map(|(key, value)| {
+            let key_text = key.text()?;
+            let is_wrong = LISTS.contains(&key_text) && (is_scalar(value) || is_plain_map(value))
+                || COLLECTIONS.contains(&key_text) && is_scalar(value);
+            is_wrong.then(|| wrong_type(key, "a list"))
+        })
+    })
+}
+
+/// Checks `networks` or `volumes` at the top of the file. `keys` are those of their entries.
+fn section_refusal(root: Part<'_>, name: &str, keys: &str) -> Option<(Refusal, Span)> {
+    let (section_key, section) = entries(root).find(|(key, _)| key.text() == Some(name))?;
+    if is_scalar(section) || section.items().next().is_some() {
+        return Some(wrong_type(section_key, "a map"));
+    }
+
+    entries(section).find_map(|(entry_name, entry)| {
+        if is_service(entry) {
+            return Some(unknown_key(entry_name, entry, &format!("`{name}`"), ""));
+        }
+        let (key, value) = unknown_entry(entry, keys)?;
+        let parent = format!("the {} {}", name.trim_end_matches('s'), entry_name.text()?);
+        Some(unknown_key(key, value, &parent, keys))
+    })
+}
+
+fn entries(map: Part<'_>) -> impl Iterator<Item = (Part<'_>, Part<'_>)> {
+    map.pairs().take(MOST_ENTRIES)
+}
+
+/// The first entry of a map whose key is neither one of `keys` nor an extension.
+fn unknown_entry<'a>(map: Part<'a>, keys: &str) -> Option<(Part<'a>, Part<'a>)> {
+    entries(map).find(|(key, _)| {
+        let key = key.text().unwrap_or("");
+        !key.starts_with("x-") && key != "<<" && !keys.split(' ').any(|known| known == key)
+    })
+}
+
+fn unknown_key(key: Part<'_>, value: Part<'_>, parent: &str, keys: &str) -> (Refusal, Span) {
+    let key_text = key.text().unwrap_or("");
+    let help = if is_service(value) {
+        "move this service below `services`, as far indented as the other services".to_owned()
+    } else if let Some(meant) = similar_key(key_text, keys) {
+        format!("write `{meant}`")
+    } else {
+        "correct its indentation, or delete it".to_owned()
+    };
+
+    let refusal = Refusal::UnknownKey {
+        key: key_text.to_owned(),
+        parent: parent.to_owned(),
+        help,
+    };
+    (refusal, key.span())
+}
+
+fn wrong_type(key: Part<'_>, expected: &'static str) -> (Refusal, Span) {
+    let refusal = Refusal::WrongType {
+        key: key.text().unwrap_or("").to_owned(),
+        expected,
+    };
+    (refusal, key.span())
+}
+
+fn similar_key<'a>(key: &str, keys: &'a str) -> Option<&'a str> {
+    let long_keys = keys.split(' ').filter(|known| known.len() > 4);
+    let near = long_keys.filter(|known| known.len().abs_diff(key.len()) <= 2);
+    let distances = near.map(|known| (osa_distance(known, key), known));
+    let (distance, nearest) = distances.min()?;
+    (distance <= 2).then_some(nearest)
+}
+
+fn is_service(part: Part<'_>) -> bool {
+    part.get("image").is_some() || part.get("build").is_some()
+}
+
+/// False for `!reset null`, which removes the value of another file, and for a placeholder.
+fn is_scalar(part: Part<'_>) -> bool {
+    let is_value = |text: &str| !["", "null", "~"].contains(&text) && !text.contains(['$', '{']);
+    part.is_null() || part.text().is_some_and(is_value)
+}
+
+/// False for `{{ ports }}` in a template, and for `!reset {}`.
+fn is_plain_map(part: Part<'_>) -> bool {
+    part.pairs().next().is_some()
+}
