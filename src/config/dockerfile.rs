@@ -32,6 +32,8 @@ pub struct BuiltImage {
     /// The commands of `RUN`, one by one and with the values of variables. `ENV` is there as
     /// `export`, and `WORKDIR` as `cd`. An empty text stands for commands that are not known.
     pub steps: Vec<String>,
+    /// The commands of `RUN` that always run, and whose failure ends the build.
+    pub required_steps: Vec<String>,
     /// The text of the last `ENTRYPOINT`.
     pub entrypoint: Option<String>,
     /// The text of the last `CMD`.
@@ -229,6 +231,11 @@ impl Stage {
                 let commands = rest.split(['&', ';', '|']).map(str::trim);
                 for command in commands.filter(|command| !command.is_empty()) {
                     self.add_step(filled_in(command, &self.variables));
+                }
+                if !rest.contains([';', '|']) && self.step_bytes <= MOST_STEP_BYTES {
+                    let commands = rest.split("&&").map(str::trim);
+                    let steps = commands.map(|command| filled_in(command, &self.variables));
+                    self.image.required_steps.extend(steps);
                 }
             }
             "ENTRYPOINT" => self.image.entrypoint = Some(rest.to_owned()),

@@ -14,6 +14,8 @@ pub(super) static RULE: Rule = Rule {
 The jars in the variable `ENABLE_BUILT_IN_PLUGINS` of containers with an image of the Flink project. The name of each jar
 ends with the Flink version, patch release included. `flink:latest` has no jar of Flink 1.
 
+If a compose file builds its image `FROM flink`, the rule also checks the jars that `cp` and `mv` take out of `opt`.
+
 ## Why it matters
 The start script of the image prints `Plugin ... does not exist. Exiting.`, and no process of Flink starts.
 
@@ -45,6 +47,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             image,
             reason,
             help,
+            is_in_dockerfile,
         } = &fault.kind
         else {
             continue;
@@ -55,15 +58,20 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         } else {
             "plugin"
         };
+        let (failing, effect) = if *is_in_dockerfile {
+            ("the Dockerfile", "cannot be built")
+        } else {
+            ("the container", "exits at once")
+        };
         let (severity, message) = match reason {
             PluginFault::OtherVersion => (
                 Severity::Error,
-                format!("`{image}` does not have the {noun} `{jar}`: the container exits at once"),
+                format!("`{image}` does not have the {noun} `{jar}`: {failing} {effect}"),
             ),
             PluginFault::MovingTag => (
                 Severity::Warning,
                 format!(
-                    "with the next patch release, `{image}` no longer has the {noun} `{jar}`: the container then exits at once"
+                    "with the next patch release, `{image}` no longer has the {noun} `{jar}`: {failing} then {effect}"
                 ),
             ),
         };

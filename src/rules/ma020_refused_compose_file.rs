@@ -19,7 +19,10 @@ Compose files that start Flink:
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`.
 - `container_name` is set for a service with several containers, or for two services.
-- The directory in `build` does not exist. This is only checked in a Git repository.
+- The directory in `build`, its Dockerfile, or a script or configuration that the Dockerfile copies does not exist. This is only
+  checked in a Git repository, and only if Git does not ignore the file and no script or template creates it.
+- A Dockerfile adds the user or group `flink` to Flink's image, which has both.
+- The tag of Flink's image names a version of Java or Scala that the Flink version does not have, such as `1.17-java17`.
 
 The rule reports the first double key or missing name. It is silent about a missing name in an override file, and if another
 YAML file in the same directory or the one above defines the name: `docker compose -f` can merge the files.
@@ -54,51 +57,77 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let FaultKind::RefusedFile(refusal) = &fault.kind else {
             continue;
         };
-        let (message, help) = match refusal {
-            Refusal::UnknownKey { key, parent, help } => (
-                format!("{parent} cannot have the key {key}: Docker Compose refuses the file"),
-                help.clone(),
-            ),
-            Refusal::WrongType { key, expected } => (
-                format!("`{key}` is not {expected}: Docker Compose refuses the file"),
-                format!("write {expected} below it, or delete it"),
-            ),
-            Refusal::DoubleKey { key } => (
-                format!("{key} stands twice in the same map: Docker Compose refuses the file"),
-                "merge both into one, or delete one of them".to_owned(),
-            ),
-            Refusal::SharedName { name } => (
-                format!(
-                    "several containers would have the name {name}: Docker Compose refuses the file"
-                ),
-                "delete `container_name`: the containers get names of their own".to_owned(),
-            ),
-            Refusal::MissingContext { directory } => (
-                format!(
-                    "the directory {directory} does not exist: Docker Compose cannot build the image"
-                ),
-                "name the directory with the Dockerfile".to_owned(),
-            ),
-            Refusal::Undefined {
-                service,
-                section,
-                name,
-            } => {
-                let kind = section.trim_end_matches('s');
-                (
-                    format!(
-                        "{service} uses the {kind} {name}, which does not exist: Docker Compose refuses the file"
-                    ),
-                    if *section == "services" {
-                        format!("add the service {name}, or remove its name here")
-                    } else {
-                        format!("add {name} below `{section}:` at the end of the file")
-                    },
-                )
-            }
-        };
+        let (message, help) = message_and_help(refusal);
         findings
             .at(Severity::Error, fault.place, message)
+            .also(fault.other_places.iter().copied(), "the same here")
             .help(help);
+    }
+}
+
+fn message_and_help(refusal: &Refusal) -> (String, String) {
+    match refusal {
+        Refusal::UnknownKey { key, parent, help } => (
+            format!("{parent} cannot have the key {key}: Docker Compose refuses the file"),
+            help.clone(),
+        ),
+        Refusal::WrongType { key, expected } => (
+            format!("`{key}` is not {expected}: Docker Compose refuses the file"),
+            format!("write {expected} below it, or delete it"),
+        ),
+        Refusal::DoubleKey { key } => (
+            format!("{key} stands twice in the same map: Docker Compose refuses the file"),
+            "merge both into one, or delete one of them".to_owned(),
+        ),
+        Refusal::SharedName { name } => (
+            format!(
+                "several containers would have the name {name}: Docker Compose refuses the file"
+            ),
+            "delete `container_name`: the containers get names of their own".to_owned(),
+        ),
+        Refusal::MissingContext { directory } => (
+            format!(
+                "the directory {directory} does not exist: Docker Compose cannot build the image"
+            ),
+            "name the directory with the Dockerfile".to_owned(),
+        ),
+        Refusal::MissingDockerfile { path } => (
+            format!("{path} does not exist: Docker Compose cannot build the image"),
+            "correct `dockerfile`, whose path begins in the directory `context`".to_owned(),
+        ),
+        Refusal::MissingCopy { source } => (
+            format!(
+                "the Dockerfile copies {source}, which does not exist: Docker Compose cannot build the image"
+            ),
+            "correct the path, which begins in the directory `context` and cannot leave it"
+                .to_owned(),
+        ),
+        Refusal::ExistingUser { program } => (
+            format!(
+                "the Dockerfile adds flink with {program}, but Flink's image has this name already: Docker Compose cannot build the image"
+            ),
+            "delete the commands that add the user and the group flink".to_owned(),
+        ),
+        Refusal::UnpublishedTag { image, part } => (
+            format!("the Flink project does not publish `{image}`: Docker cannot pull the image"),
+            format!("remove -{part} from the tag, or use a Flink version that supports it"),
+        ),
+        Refusal::Undefined {
+            service,
+            section,
+            name,
+        } => {
+            let kind = section.trim_end_matches('s');
+            (
+                format!(
+                    "{service} uses the {kind} {name}, which does not exist: Docker Compose refuses the file"
+                ),
+                if *section == "services" {
+                    format!("add the service {name}, or remove its name here")
+                } else {
+                    format!("add {name} below `{section}:` at the end of the file")
+                },
+            )
+        }
     }
 }

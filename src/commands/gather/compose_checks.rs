@@ -1,6 +1,7 @@
 //! Checks faults of a compose file that depend on the files around it.
 
 use super::containers::read_text;
+use super::failing_build::check_builds;
 use super::file_text::FileText;
 use super::files_around::{
     any_file_around, is_created_by_docker, is_never_created, is_script, is_yaml, may_be_merged,
@@ -76,6 +77,7 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
     manifest.inner.retain_mut(|inner| {
         let had_faults = !inner.started.faults.is_empty();
         let faults = &mut inner.started.faults;
+        check_builds(text.file, faults);
         faults.retain(|fault| has_official_base(fault) && is_true(fault));
         // Such a configuration was only made for the faults.
         !(had_faults && inner.started.faults.is_empty() && is_empty(inner))

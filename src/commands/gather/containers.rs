@@ -58,6 +58,8 @@ pub(super) struct DescribedContainer {
     pub(super) service: String,
     /// The Dockerfile of its image.
     pub(super) dockerfile: Option<PathBuf>,
+    /// `build` of a service.
+    pub(super) build: Option<ComposeBuild>,
     /// What the Dockerfile of a service says.
     pub(super) built_image: Option<BuiltImage>,
     /// True if its image is built, also if fctl did not find the Dockerfile.
@@ -366,6 +368,7 @@ fn service_container(
         service: service.name,
         built_image: built_image.filter(|image| image.has_usual_size()).cloned(),
         dockerfile: built.map(|(dockerfile, _, _)| dockerfile),
+        build: service.build,
         is_built: service.is_built,
         writes_old_file,
         origin,
@@ -394,8 +397,10 @@ fn read_build(
     let path = normalized(&directory.join(&build.context).join(&build.dockerfile));
     let has_usual_name = is_dockerfile_name(path.file_name()?.to_str()?);
     let is_in_repository = || {
+        let real_path = path.canonicalize().ok().filter(|_| bounds.contain(&path));
         let root = root_above(directory, bounds);
-        root.is_some_and(|root| path.starts_with(root))
+        root.zip(real_path)
+            .is_some_and(|(root, path)| path.starts_with(root))
     };
     if !has_usual_name || !path.starts_with(directory) && !is_in_repository() {
         return None;
@@ -412,6 +417,7 @@ fn image_container(path: &Path, image: &BuiltImage, contexts: &[&Path]) -> Descr
         path: path.to_owned(),
         service: String::new(),
         dockerfile: Some(path.to_owned()),
+        build: None,
         built_image: None,
         is_built: true,
         writes_old_file: image.writes_only_old_file(),

@@ -2,6 +2,7 @@
 
 use super::containers::{normalized, read_text};
 use super::directory_names::is_dockerfile_name;
+use super::project_files::ProjectFiles;
 use crate::config::manifest::{contains_any, file_name};
 use crate::io::Bounds;
 use std::path::{Path, PathBuf};
@@ -54,10 +55,13 @@ pub(super) fn is_never_created(path: &Path, source: &str, bounds: &Bounds) -> bo
         .flatten()
         .flatten()
         .map(|entry| entry.file_name());
-    let has_template = names.any(|other| other.to_string_lossy().contains(name));
+    let has_template = names.any(|other| is_template_of(&other.to_string_lossy(), name));
 
     let writes_file = |text: &str| {
-        let mut lines = text.lines().filter(|line| line.contains(name));
+        // `COPY` in a Dockerfile reads the file.
+        let mut lines = text
+            .lines()
+            .filter(|line| line.contains(name) && !line.starts_with("COPY "));
         lines.any(|line| contains_any(line, &WRITING_TEXTS))
     };
     let ignores_file = |text: &str| {
@@ -65,7 +69,10 @@ pub(super) fn is_never_created(path: &Path, source: &str, bounds: &Bounds) -> bo
             .lines()
             .map(|line| file_name(line.trim().trim_end_matches(['/', '*'])));
         names.any(|ignored| {
-            !ignored.trim_matches('.').is_empty() && source.split('/').any(|part| part == ignored)
+            let ending = ignored.strip_prefix('*');
+            let is_part = source.split('/').any(|part| part == ignored);
+            !ignored.trim_matches('.').is_empty()
+                && (is_part || ending.is_some_and(|ending| name.ends_with(ending)))
         })
     };
     !has_template
@@ -76,6 +83,38 @@ pub(super) fn is_never_created(path: &Path, source: &str, bounds: &Bounds) -> bo
             |other| other.ends_with(".gitignore"),
             ignores_file,
         )
+        && !repository.is_some_and(|root| may_be_generated(root, &wanted, bounds))
+}
+
+/// True for `flink-conf.yaml.in` and `flink-conf.template.yaml`, if `name` is `flink-conf.yaml`.
+fn is_template_of(other: &str, name: &str) -> bool {
+    const MARKS: [&str; 8] = [
+        ".dist", ".in", ".j2", "example", "sample", "template", "tmpl", "tpl",
+    ];
+
+    let stem = name.split('.').next().unwrap_or(name);
+    other.contains(stem) && contains_any(&other.replace(name, ""), &MARKS)
+}
+
+/// True if a repository has a template of a file, if Terraform names the file, or if a `.gitignore` on
+/// the way to the file can hide it.
+fn may_be_generated(root: &Path, wanted: &Path, bounds: &Bounds) -> bool {
+    let name = wanted.file_name().unwrap_or_default().to_string_lossy();
+    let names_file = |path: &Path| read_text(path).is_some_and(|text| text.contains(&*name));
+    let mut levels = wanted.ancestors().skip(1);
+    let is_in_reach = |level: &&Path| level.starts_with(root) && bounds.contain_real_path(level);
+    let Some(top) = levels.clone().take_while(is_in_reach).last() else {
+        return false;
+    };
+
+    let is_ignored =
+        levels.any(|level| is_in_reach(&level) && names_file(&level.join(".gitignore")));
+    is_ignored
+        || ProjectFiles::below(top).files.iter().any(|path| {
+            let other = path.file_name().unwrap_or_default().to_string_lossy();
+            let is_terraform = path.extension().is_some_and(|extension| extension == "tf");
+            is_template_of(&other, &name) || is_terraform && names_file(path)
+        })
 }
 
 /// True if the scripts and pages around a manifest name versions of the Flink Kubernetes operator, and all

@@ -19,6 +19,7 @@ mod embedded;
 mod embedded_version;
 mod embedding_file;
 mod env_file;
+mod failing_build;
 mod file_text;
 mod files_around;
 mod flink_file;

@@ -26,7 +26,12 @@ pub enum FaultKind {
         reason: PluginFault,
         /// A jar or an image that fits: "write `flink-s3-fs-hadoop-1.18.1.jar`".
         help: String,
+        /// True if a Dockerfile copies the jar, and no variable names it.
+        is_in_dockerfile: bool,
     },
+    /// A service builds its image. The caller replaces this by the reason why the build fails, if
+    /// there is one.
+    UncheckedBuild { service: String },
     /// The container's command starts no process that keeps the container running.
     NothingRuns { command: String, help: String },
     /// The value of a variable is a number or a truth value, which the API server refuses.
@@ -212,6 +217,14 @@ pub enum Refusal {
     SharedName { name: String },
     /// The directory from which a service builds its image does not exist.
     MissingContext { directory: String },
+    /// The Dockerfile of a service does not exist.
+    MissingDockerfile { path: String },
+    /// The Dockerfile copies a file that its context does not have.
+    MissingCopy { source: String },
+    /// The Dockerfile adds the user or group `flink` with this program, and its base has both.
+    ExistingUser { program: String },
+    /// The Flink project publishes this Flink version without this part of a tag: `java17`.
+    UnpublishedTag { image: String, part: String },
 }
 
 /// Where an option of a container has an effect.

@@ -3,6 +3,7 @@
 //! What the images do is in `docker-entrypoint.sh` of flink-docker. `tests/it/start_script.rs`
 //! compares with it.
 
+use super::build_failure::unpublished_tag;
 use super::config_map_file::turns_on_ha;
 use super::configured_container::ConfiguredContainer;
 use super::container_directories::unshared_directory;
@@ -120,6 +121,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     faults.extend(containers.port_faults.iter().cloned());
     faults.extend(containers.workload_faults.iter().cloned());
     faults.extend(containers.all.iter().filter_map(missing_context));
+    faults.extend(containers.all.iter().filter_map(image_fault));
     faults.extend(containers.all.iter().filter_map(missing_config_file));
     faults.extend(no_task_manager(containers));
     // Of the services with one image, the one that builds it has the fault.
@@ -156,11 +158,30 @@ fn missing_context(container: &FlinkContainer) -> Option<ContainerFault> {
     ))
 }
 
+/// Reports a tag that does not exist. For an image that is built, the caller checks the Dockerfile.
+fn image_fault(container: &FlinkContainer) -> Option<ContainerFault> {
+    if let Some(context) = &container.build_context {
+        let service = container.name.clone();
+        let fault = ContainerFault::new(FaultKind::UncheckedBuild { service }, context.span);
+        return is_of_flink(container).then_some(fault);
+    }
+
+    let is_pulled = container.is_service() && !container.is_built;
+    let refusal = unpublished_tag(&container.image.text).filter(|_| is_pulled)?;
+    let kind = FaultKind::RefusedFile(refusal);
+    Some(ContainerFault::new(kind, container.image.span))
+}
+
 /// The file beside the compose file that a process gets as its configuration. The caller checks whether it
 /// exists.
 fn missing_config_file(container: &FlinkContainer) -> Option<ContainerFault> {
-    let file_name = container.process.as_ref()?.only_mounted_file()?;
-    let volume = container.volume_at(&format!("/opt/flink/conf/{file_name}"))?;
+    const PATHS: [&str; 2] = [
+        "/opt/flink/conf/flink-conf.yaml",
+        "/opt/flink/conf/config.yaml",
+    ];
+
+    let mut volumes = container.volumes.iter();
+    let volume = volumes.find(|volume| PATHS.contains(&volume.path.as_str()))?;
     let source = volume.source.clone().filter(|_| container.is_service())?;
 
     let is_beside = source.starts_with('.') && !source.contains('$');

@@ -126,7 +126,7 @@ fn java_version(name: &str) -> Option<u32> {
 /// A number with a dot in the name of an image.
 struct NamedVersion<'a> {
     release: &'a str,
-    /// True if the word before it is `flink`.
+    /// True if the word before it is `flink`, or if the tag has the form of Flink's own tags.
     is_of_flink: bool,
     /// True if the tag begins with it: `my-flink:1.17.2`.
     begins_tag: bool,
@@ -153,6 +153,8 @@ fn versions(name: &str) -> Vec<NamedVersion<'_>> {
     let mut program = "";
     let tag = name.split_once(':').map_or("", |(_, tag)| tag);
     let tag_number = tag.trim_start_matches('v');
+    // `flink-kafka:1.19.1-scala_2.12` repeats the tag of its base.
+    let has_tag_of_flink = name.contains("flink") && tag.contains("-scala_2.");
     for part in name.split(['-', '_', ':', '+']) {
         let number_start = part
             .find(|c: char| c.is_ascii_digit())
@@ -164,10 +166,12 @@ fn versions(name: &str) -> Vec<NamedVersion<'_>> {
 
         let is_other = OTHER_PROGRAMS.contains(&program.to_ascii_lowercase().as_str());
         if minor_release(number).is_some() && !is_other {
+            let begins_tag = number.as_ptr() == tag_number.as_ptr();
             versions.push(NamedVersion {
                 release: number,
-                is_of_flink: program.to_ascii_lowercase().ends_with("flink"),
-                begins_tag: number.as_ptr() == tag_number.as_ptr(),
+                is_of_flink: program.to_ascii_lowercase().ends_with("flink")
+                    || begins_tag && has_tag_of_flink,
+                begins_tag,
             });
         }
     }
@@ -224,6 +228,7 @@ mod tests {
             ("flink-1.17:1.17.2", "1.17"),
             ("my-flink-1.17:1.0.0", "1.17"),
             ("my-flink:1.17.2", "1.17.2"),
+            ("team/flink-kafka:1.19.1-scala_2.12-java17", "1.19.1"),
             ("my-flink:2.0.0-java17", "2.0.0"),
             ("registry.example/flink:2.1.0", "2.1.0"),
             ("flink", "latest"),

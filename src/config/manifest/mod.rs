@@ -7,6 +7,7 @@ mod allowed_words;
 mod alternatives;
 mod applied_spec;
 mod arguments;
+mod build_failure;
 mod called_script;
 mod chart_ports;
 mod chart_template;
@@ -77,6 +78,7 @@ mod workload_refusal;
 
 pub use allowed_words::RefusedWord;
 pub use arguments::{Property, PropertyFault, Role};
+pub use build_failure::build_failure;
 pub use called_script::file_name;
 pub use chart_ports::add_port_faults;
 pub use chart_template::{chart_image, has_templated_file, known_options, may_add_plugins};

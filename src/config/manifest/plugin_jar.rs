@@ -3,6 +3,7 @@
 
 use super::container_fault::{ContainerFault, FaultKind, PluginFault};
 use super::flink_container::FlinkContainer;
+use super::image::ImageVersion;
 use super::process::ImageMaker;
 
 const VARIABLE: &str = "ENABLE_BUILT_IN_PLUGINS";
@@ -31,7 +32,9 @@ pub(super) fn absent_plugins(container: &FlinkContainer) -> Vec<ContainerFault> 
     let Some(variable) = container.variable(VARIABLE) else {
         return Vec::new();
     };
+    // The jars of a snapshot have other names than those of a release.
     let version = container.image_version.as_ref();
+    let version = version.filter(|version| !version.image.contains("SNAPSHOT"));
     let (Some(version), true) = (version, container.image_maker == ImageMaker::Flink) else {
         return Vec::new();
     };
@@ -65,10 +68,33 @@ pub(super) fn absent_plugins(container: &FlinkContainer) -> Vec<ContainerFault> 
             image: version.image.clone(),
             reason: group[0].reason,
             help: help_text(&group),
+            is_in_dockerfile: false,
         };
         ContainerFault::new(kind, variable.place)
     });
     faults.collect()
+}
+
+/// The fault of a Dockerfile that copies a jar out of `opt`. `None` if its base has the jar.
+pub(super) fn absent_copied_jar(jar: &str, base: &ImageVersion) -> Option<FaultKind> {
+    // Without a version, the name had a variable that fctl does not know.
+    let has_release = split_version(jar).1.and_then(patch).is_some();
+    if !jar.starts_with("flink-") || !has_release || jar.contains("shaded") {
+        return None;
+    }
+
+    let absent = if base.is_latest() {
+        find_outdated(jar)
+    } else {
+        find_absent(jar, &base.release, &base.image)
+    }?;
+    Some(FaultKind::AbsentPlugin {
+        jar: jar.to_owned(),
+        image: base.image.clone(),
+        reason: absent.reason,
+        help: help_text(&[absent]),
+        is_in_dockerfile: true,
+    })
 }
 
 /// ``use the image `flink:1.15.4`, and write `flink-s3-fs-hadoop-1.15.4.jar` ``

@@ -1,0 +1,93 @@
+//! Finds out why the image of a service cannot be pulled or built, as far as its name and the commands
+//! of its Dockerfile show it.
+
+use super::called_script::file_name;
+use super::container_fault::{FaultKind, Refusal};
+use super::image::{ImageVersion, minor_release};
+use super::plugin_jar::absent_copied_jar;
+use super::process::ImageMaker;
+use super::workload::image_maker;
+use crate::config::dockerfile::BuiltImage;
+
+/// Why a Dockerfile that is based on an image of the Flink project cannot be built.
+pub fn build_failure(image: &BuiltImage) -> Option<FaultKind> {
+    let base = official_version(&image.base)?;
+    let refusal = unpublished_tag(&image.base).or_else(|| existing_user(image));
+    refusal
+        .map(FaultKind::RefusedFile)
+        .or_else(|| absent_jar(image, &base))
+}
+
+fn official_version(image: &str) -> Option<ImageVersion> {
+    let version = ImageVersion::of(image).filter(|version| version.is_official);
+    version.filter(|_| image_maker(image) == Some(ImageMaker::Flink))
+}
+
+/// Reports a tag with a version of Java or Scala that flink-docker never had for this Flink version.
+pub(super) fn unpublished_tag(image: &str) -> Option<Refusal> {
+    let version = official_version(image).filter(|_| !image.contains(['$', '@']))?;
+    let release = minor_release(&version.release)?;
+    let is_unpublished = |part: &&str| match *part {
+        "java17" => release < (1, 18),
+        "java21" => release < (1, 20),
+        "java8" => release > (2, 0),
+        "scala_2.11" => release > (1, 14),
+        "scala_2.13" => true,
+        _ => false,
+    };
+
+    let part = version.image.split('-').find(is_unpublished)?;
+    Some(Refusal::UnpublishedTag {
+        image: version.image.clone(),
+        part: part.to_owned(),
+    })
+}
+
+/// Reports a command that adds the user or the group `flink`, which the base has.
+fn existing_user(image: &BuiltImage) -> Option<Refusal> {
+    let removes_user = |step: &String| step.contains("userdel") || step.contains("groupdel");
+    if image.steps.iter().any(removes_user) {
+        return None;
+    }
+
+    image.required_steps.iter().find_map(|step| {
+        let words: Vec<&str> = step.split_whitespace().collect();
+        let [program @ ("groupadd" | "useradd"), options @ .., "flink"] = &words[..] else {
+            return None;
+        };
+        // In `useradd app -g flink`, the last word is a group.
+        let is_group = matches!(options.last(), Some(&("-g" | "-G" | "--gid" | "--groups")));
+        let is_forced = options.iter().any(|option| {
+            *option == "--force" || !option.starts_with("--") && option.contains('f')
+        });
+        let is_allowed = is_group || *program == "groupadd" && is_forced;
+        (!is_allowed).then(|| Refusal::ExistingUser {
+            program: (*program).to_owned(),
+        })
+    })
+}
+
+/// Reports the first jar that a command takes out of Flink's `opt`, although the base does not have it.
+fn absent_jar(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
+    let copies = || image.copies.iter().chain(&image.stage_copies);
+    if copies().any(|copy| copy.target.starts_with("/opt/flink/opt")) {
+        return None;
+    }
+
+    image.required_steps.iter().find_map(|step| {
+        let mut words = step.split_whitespace().filter(|w| !w.starts_with('-'));
+        let (program, source) = (words.next()?, words.next()?.trim_matches('"'));
+        let jar = file_name(source);
+        let directory = source.strip_suffix(jar)?;
+        let is_in_opt = ["/opt/flink/opt/", "./opt/", "opt/"].contains(&directory);
+        let is_literal = jar.ends_with(".jar") && !jar.contains(['*', '?', '{', '(', '[']);
+        if !["cp", "mv"].contains(&program) || !is_in_opt || !is_literal {
+            return None;
+        }
+
+        // An earlier command can download the jar.
+        let mut earlier = image.steps.iter().take_while(|other| *other != step);
+        let is_added = earlier.any(|other| other.contains(jar));
+        absent_copied_jar(jar, base).filter(|_| !is_added)
+    })
+}
