@@ -23,6 +23,8 @@ the `flink-conf.yaml` of Flink 2, and one that mounts a file that its Git reposi
 
 A ConfigMap is reported if no pod of the project mounts it, and it sets high availability or checkpoints that the
 JobManager beside it lacks.
+If only the JobManager or only the TaskManagers of a compose file get the file, the rule reports an option that the other
+process lacks: high availability, the directory or interval of checkpoints, or the number of slots.
 
 In a recursive search, fctl also reports a file that no container gets, if a compose file in its directory or above starts
 Flink with Flink's own image, with that of Stateful Functions, or with one that is built from them. If the compose file sets
@@ -90,6 +92,14 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 .at(Severity::Warning, fault.place, message)
                 .also(fault.other_places.iter().copied(), "the same here")
                 .help("correct the path, which begins in the directory of the compose file");
+        }
+        if let FaultKind::OneSidedOption { option, service } = &fault.kind {
+            let message =
+                format!("the service {service} needs `{option}`, but does not get this file");
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .key(option)
+                .help("give the file to the JobManager and to the TaskManagers");
         }
         if matches!(fault.kind, FaultKind::OldFileInImage { .. }) {
             findings

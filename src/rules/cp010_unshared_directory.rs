@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 The directories for checkpoints and savepoints with the scheme `file:` in a compose file or manifest. The containers of
 the JobManager and of the TaskManagers must mount the same volume there. HA007 reports a directory that the JobManager has
-on its own disk.
+on its own disk. The options can also be in a file that a compose file mounts, or that its Dockerfile copies.
 
 In Kubernetes, the TaskManagers can be in another file of the same directory or kustomization. They are reported if there
 is only one JobManager, and none of them has a shared volume at the directory.

@@ -1,7 +1,8 @@
 //! CP011: Flink cannot write its checkpoints to the volume of a compose file.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, LOCAL_DIRECTORIES};
+use crate::config::manifest::{FaultKind, HA_DIRECTORY, LOCAL_DIRECTORIES};
+use crate::flink::Version;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -11,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     summary: "The volume for checkpoints belongs to root, and Flink runs as another user: jobs with checkpoints fail",
     explain: "\
 ## What it checks
-The directories for checkpoints and savepoints with the scheme `file:`, and `state.backend.rocksdb.localdir`, if a compose file
+The local directories for HA data, checkpoints and savepoints, and `state.backend.rocksdb.localdir`, if a compose file
 starts Flink with images of the Flink project. The options can be in the compose file, or in a file that it mounts. The rule
 reports a directory
 
@@ -19,15 +20,15 @@ reports a directory
 - in a directory beside the compose file that does not exist.
 
 An image that the compose file builds `FROM flink` counts, too, if it keeps the entry point. `USER root` and `user: root` do not
-help: the start script changes to the user `flink`.
+help: the start script changes to the user `flink`. From Flink 1.13 on, it does so for each `command`, so `chown` fails there.
 
-The rule is silent if another service mounts the same volume, or if a script, a Makefile or a Dockerfile changes an owner or
-permissions and names the directory.
+The rule is silent if another program than Flink mounts the same volume, or if a script, a Makefile or a Dockerfile changes an
+owner or permissions and names the directory.
 
 ## Why it matters
 Docker gives a new volume to root, and creates a missing directory as root. The images run Flink as the user `flink`, who cannot write there. A job with
 checkpoints then fails when it starts: `Failed to create directory for shared state`. With RocksDB, it fails with `No local
-storage directories available`.
+storage directories available`. From Flink 1.15 on, a JobManager that cannot write its HA data does not start.
 
 ## Example
 ```yaml
@@ -70,10 +71,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         else {
             continue;
         };
-        let effect = if option == LOCAL_DIRECTORIES {
-            "jobs with RocksDB fail"
-        } else {
-            "jobs with checkpoints fail"
+        let effect = match option.as_str() {
+            LOCAL_DIRECTORIES => "jobs with RocksDB fail",
+            HA_DIRECTORY if reads_results(subject) => "the JobManager does not start",
+            HA_DIRECTORY => "the JobManager cannot store jobs",
+            _ => "jobs with checkpoints fail",
         };
         let (message, help) = if *is_host_directory {
             (
@@ -101,4 +103,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .help(help)
             .also(others, "the same volume");
     }
+}
+
+/// True if the JobManager lists the results of jobs in its HA directory when it starts.
+fn reads_results(subject: &Subject<'_>) -> bool {
+    subject.version() >= Version::V1_15 && subject.found("job-result-store.storage-path").is_none()
 }

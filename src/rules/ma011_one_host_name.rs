@@ -18,7 +18,8 @@ Whether `taskmanager.host` or `taskmanager.bind-host` is the name of one host, a
 TaskManagers: `workers` beside the file names two hosts or more, or the manifest starts more than one replica. MA001
 reports `localhost`. If the name is one of those in `workers`, it is only a warning: each host can have its own file.
 
-In a compose file with high availability, the same address for several JobManagers is a warning.
+In a compose file with high availability, the same address for several JobManagers is a warning. The address can
+also be in a file that they mount.
 
 ## Why it matters
 `taskmanager.host` is the address that a TaskManager gives to the JobManager. If all of them give the same one, the

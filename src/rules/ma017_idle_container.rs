@@ -19,6 +19,9 @@ The commands of containers with an image of the Flink project:
 - `jobmanager.sh start` and `start-cluster.sh`: they start a process in the background and end, and the container with
   them.
 - `jobmanager`, `taskmanager` or such a script as the last command of `bash -c`.
+- A word that the start script does not know, such as `sql-client` or `webclient`.
+- `apt-get` in the `command` of a compose file. From Flink 1.13 on, the start script runs each command as the user `flink`.
+- `standalone-job` in a compose file, if the service has no volume and names no jar.
 - A directory beside a compose file that is mounted at `/opt/flink/lib`, and has jars, but none of Flink's own, or that the
   Git repository does not have. The rule is silent if `.gitignore` hides jars, or if a script can copy Flink's jars there.
 
@@ -45,30 +48,45 @@ All.",
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
-        if let FaultKind::HiddenJars { directory } = &fault.kind {
-            let message = format!(
-                "{directory} hides the jars in /opt/flink/lib, and is missing or has no flink-dist: Flink does not start"
-            );
-            findings
-                .at(Severity::Error, fault.place, message)
-                .help("mount the directory below Flink's own, for example at /opt/flink/lib/extra")
-                .also(fault.other_places.iter().copied(), "the same volume");
-        }
-        let FaultKind::NothingRuns { command, help } = &fault.kind else {
-            continue;
+        let (message, help, label) = match &fault.kind {
+            FaultKind::HiddenJars { directory } => (
+                format!(
+                    "{directory} hides the jars in /opt/flink/lib, and is missing or has no flink-dist: Flink does not start"
+                ),
+                "mount the directory below Flink's own, for example at /opt/flink/lib/extra",
+                "the same volume",
+            ),
+            FaultKind::NeedsRoot { command } => (
+                format!(
+                    "`{command}` needs root, but the image's start script runs it as the user flink: the container exits at once"
+                ),
+                "install the packages in a Dockerfile; `user: root` does not help",
+                "the same command",
+            ),
+            FaultKind::NoJobJar => (
+                "`standalone-job` finds no job, because this container has no jar: the JobManager exits".to_owned(),
+                "mount the jar of the job into /opt/flink/usrlib, here and for the TaskManagers",
+                "the same command",
+            ),
+            FaultKind::NothingRuns { command, help } => {
+                (command_text(command), help.as_str(), "the same command")
+            }
+            _ => continue,
         };
-
-        let message = if command.is_empty() {
-            "this container has no command: the image prints how it is used, and exits".to_owned()
-        } else if command.contains(".sh") {
-            format!("`{command}` starts Flink in the background: the container exits at once")
-        } else {
-            format!("the image has no program `{command}`: the container does not start")
-        };
-        let others = fault.other_places.iter().copied();
         findings
             .at(Severity::Error, fault.place, message)
-            .help(help.as_str())
-            .also(others, "the same command");
+            .help(help)
+            .also(fault.other_places.iter().copied(), label);
+    }
+}
+
+/// ``the image has no program `webclient`: the container does not start``
+fn command_text(command: &str) -> String {
+    if command.is_empty() {
+        "this container has no command: the image prints how it is used, and exits".to_owned()
+    } else if command.contains(".sh") {
+        format!("`{command}` starts Flink in the background: the container exits at once")
+    } else {
+        format!("the image has no program `{command}`: the container does not start")
     }
 }

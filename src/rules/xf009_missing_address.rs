@@ -21,7 +21,8 @@ configuration, and runs no script.
 
 In a compose file with one JobManager, the address must be the name of a service, a container or an alias, and the TaskManagers
 must have a network in common with the JobManager. The rule is silent about both if a network is external, or if the file
-is merged with another one.
+is merged with another one. A TaskManager with `network_mode: host` cannot resolve the name of a service. That is a warning,
+because the host can know the name.
 
 `jobmanager start-foreground` is a wrong address, too: `jobmanager.sh` takes the second word for the name of the host.
 
@@ -85,6 +86,14 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 format!("this TaskManager has no network in common with the service {service}: it never registers"),
                 format!("add {network} to the `networks` of the TaskManager"),
             ),
+            FaultKind::NameOnHost { name } => {
+                // The file /etc/hosts of the host can have the name.
+                severity = Severity::Warning;
+                (
+                    format!("with `network_mode: host`, Docker does not resolve the name {name}: the TaskManager never registers"),
+                    "remove `network_mode`, or use an address of the host for the JobManager and for the TaskManagers".to_owned(),
+                )
+            }
             FaultKind::OtherAddress {
                 own,
                 called,

@@ -1,23 +1,34 @@
-//! XF010: a container looks for S3 in itself.
+//! XF010: Flink looks for S3 at the wrong host.
 
 use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::FaultKind;
 use crate::config::masters::is_loopback;
+use crate::flink::options::recovery_directories;
+use crate::flink::path::Path;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
     id: "XF010",
     name: "loopback-endpoint",
     severity: Severity::Warning,
-    summary: "The endpoint of S3 is `localhost`, but Flink runs in a container: it cannot reach the store",
+    summary: "Flink looks for S3 in its own container, or at another wrong host: it cannot reach the store",
     explain: "\
 ## What it checks
 `s3.endpoint` and its other names, if a compose file or a manifest starts Flink with the configuration. The rule is silent if
 `localhost` can lead to another program: with `network_mode` or `extra_hosts`, with `hostNetwork`, and in a pod with a
 second container.
 
+If a compose file keeps checkpoints or HA data on MinIO, the rule also reports a missing `s3.endpoint`, and a missing
+`s3.path.style.access`. It is silent if the service can get options from `core-site.xml` or another file that fctl does not read.
+
+In each configuration, the rule reports a directory such as `s3://minio:9000/flink`, which has a server in place of the bucket.
+
 ## Why it matters
 In a container, `localhost` is the container itself. A port that MinIO publishes on the host is not there. Flink cannot
 write checkpoints or other files to the store.
+
+Without an endpoint, Flink calls Amazon. Without path-style access, it puts the bucket before the name of the server, and
+Docker does not know the host `flink.minio`.
 
 ## Example
 ```yaml
@@ -28,6 +39,7 @@ s3.endpoint: http://localhost:9000
 Write the name of the store's service:
 ```yaml
 s3.endpoint: http://minio:9000
+s3.path.style.access: true
 ```
 
 ## Flink versions
@@ -43,6 +55,55 @@ const ENDPOINTS: [&str; 4] = [
 ];
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    check_missing_options(subject, findings);
+    check_buckets(subject, findings);
+    check_loopback(subject, findings);
+}
+
+fn check_missing_options(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        let (key, message, help) = match &fault.kind {
+            FaultKind::NoS3Endpoint { option } => (
+                option.as_str(),
+                "no option names the MinIO server: Flink looks for this bucket at Amazon"
+                    .to_owned(),
+                "add the option s3.endpoint with the address of MinIO, and turn on s3.path.style.access",
+            ),
+            FaultKind::NoPathStyle { host } => (
+                ENDPOINTS[0],
+                format!(
+                    "without path-style access, Flink calls the unknown host {host}: it cannot reach the store"
+                ),
+                "set `s3.path.style.access: true`",
+            ),
+            _ => continue,
+        };
+        findings
+            .at(Severity::Warning, fault.place, message)
+            .key(key)
+            .help(help);
+    }
+}
+
+/// Reports the first directory whose bucket has a port.
+fn check_buckets(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let mut directories = recovery_directories(subject.config, subject.version());
+    let found = directories.find_map(|entry| {
+        let path = Path::parse(&entry.text()).ok()?;
+        let (host, port) = path.authority.as_deref()?.split_once(':')?;
+        let is_s3 = ["s3", "s3a", "s3p"].contains(&path.scheme.as_deref()?);
+        (is_s3 && port.parse::<u16>().is_ok()).then(|| (entry, host.to_owned()))
+    });
+    let Some((entry, host)) = found else { return };
+
+    let message =
+        format!("Flink takes `{host}` for the name of the bucket, and not for the server");
+    findings
+        .value(Severity::Warning, entry, message)
+        .help("begin the path with the bucket, and name the server in the option s3.endpoint");
+}
+
+fn check_loopback(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let started = &subject.target.started;
     let mut processes = started.processes.iter();
     let is_alone = started.has_own_localhost

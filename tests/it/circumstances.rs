@@ -174,9 +174,10 @@ fn a_shell_can_call_the_start_script() {
         // These commands can change the configuration.
         ("cp /a /opt/flink/conf/", "file:///tmp/otter", "HA007", ""),
         ("/prepare.sh", "file:///tmp/otter", "HA007", ""),
-        // These can bring the plugin, and make the volume writable.
+        // This can bring the plugin.
         (download, "s3://otter/checkpoints", "XF004", ""),
-        ("chmod 777 /data", "file:///data/otter", "CP011", ""),
+        // The start script runs this as the user flink, who may not change a volume of root.
+        ("chmod 777 /data", "file:///data/otter", "CP011", "warning"),
     ] {
         let text = prepared_services(command, directory);
         let found = severities(rule, &[("compose.yaml", &text)]);

@@ -1,7 +1,10 @@
 //! What follows for a service of a compose file from the Dockerfile of its image.
 
 use crate::config::dockerfile::{BuiltImage, GivenFile};
-use crate::config::manifest::{ComposeService, DerivedImage, ImageMaker, is_host_directory};
+use crate::config::manifest::{
+    ComposeService, DerivedImage, ImageMaker, ImageVersion, OWNER_PROGRAMS, contains_any,
+    is_host_directory,
+};
 
 /// Makes the process one of Flink's own image, as far as the Dockerfile changes nothing about it.
 pub(super) fn complete_process(service: &mut ComposeService, image: Option<&BuiltImage>) {
@@ -15,6 +18,9 @@ pub(super) fn complete_process(service: &mut ComposeService, image: Option<&Buil
     } else {
         ImageMaker::Other
     };
+    process.calls_itself = process.image_maker == ImageMaker::Flink
+        && !process.is_job_manager()
+        && !service.variables.sets_address;
     if derived.is_some_and(DerivedImage::keeps_file_systems) && !process.is_prepared {
         process.plugins = service.plugins.take();
     }
@@ -22,16 +28,13 @@ pub(super) fn complete_process(service: &mut ComposeService, image: Option<&Buil
 
 /// What a process gets that Docker creates for root, if it runs as the user of Flink's images.
 pub(super) fn root_volumes(service: &ComposeService, image: Option<&BuiltImage>) -> Vec<GivenFile> {
-    let Some(process) = &service.process else {
-        return Vec::new();
-    };
     let derived = image.and_then(DerivedImage::of);
     let has_flink_user = if service.is_built {
         derived.is_some_and(DerivedImage::runs_as_flink)
     } else {
-        process.image_maker == ImageMaker::Flink
+        service.has_official_image
     };
-    if !has_flink_user || !service.runs_as_flink || process.is_prepared {
+    if !has_flink_user || !service.runs_as_flink || !keeps_owners(service, image) {
         return Vec::new();
     }
 
@@ -45,4 +48,20 @@ pub(super) fn root_volumes(service: &ComposeService, image: Option<&BuiltImage>)
         .filter(is_for_root)
         .cloned()
         .collect()
+}
+
+/// True if the start script runs Flink, and no earlier command changes who owns a directory.
+fn keeps_owners(service: &ComposeService, image: Option<&BuiltImage>) -> bool {
+    let process = service.process.as_ref();
+    if process.is_some_and(|process| !process.is_prepared) {
+        return true;
+    }
+
+    let line = service.variables.command.join(" ");
+    let name = image.map(|image| &image.base).or(service.image.as_ref());
+    let version = name.and_then(|name| ImageVersion::of(name));
+    let runs_all_as_flink = !service.variables.has_entrypoint
+        && !line.contains("sudo")
+        && version.is_some_and(|version| version.runs_commands_as_flink());
+    runs_all_as_flink || process.is_some() && !contains_any(&line, &OWNER_PROGRAMS)
 }

@@ -1,16 +1,19 @@
 //! Checks faults of a compose file that depend on the files around it.
 
-use super::containers::read_text;
+use super::containers::{read_text, services_of};
 use super::failing_build::check_builds;
 use super::file_text::FileText;
 use super::files_around::{
     any_file_around, is_created_by_docker, is_never_created, is_script, is_yaml, may_be_merged,
 };
-use super::readers::{find_built_service, find_service};
+use super::readers::{ServiceFile, find_built_service, find_service};
 use super::replaced_script::{add_replaced_scripts, dockerfile_program};
+use super::s3_server::missing_s3_option;
+use super::service_directories::unwritable_directories;
 use crate::config::manifest::{
-    ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, Manifest, Refusal,
+    ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageVersion, Manifest, Refusal,
 };
+use crate::config::source::Span;
 use crate::flink::Version;
 use crate::io::{Bounds, ConfigFile};
 use std::cell::LazyCell;
@@ -53,18 +56,29 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         FaultKind::HiddenJars { directory } => path
             .as_deref()
             .is_some_and(|path| lacks_flink_jars(path, directory, bounds)),
-        FaultKind::RefusedFile(Refusal::WrongType { .. }) => !*is_merged,
         FaultKind::UnknownHost { .. } | FaultKind::SeparateNetworks { .. } => {
             path.is_some() && !*is_merged
         }
         FaultKind::NoAddress { service: Some(_) }
+        | FaultKind::RefusedFile(Refusal::WrongType { .. })
+        | FaultKind::NameOnHost { .. }
+        | FaultKind::NoJobJar
         | FaultKind::NamelessJobManager { .. }
         | FaultKind::UnknownService { .. } => !*is_merged,
+        FaultKind::UnreadVariable {
+            option, others: 0, ..
+        }
+        | FaultKind::OptionAsVariable {
+            option, others: 0, ..
+        } => path
+            .as_deref()
+            .is_none_or(|path| !repeats_file(text.file, path, option, fault.place)),
         _ => true,
     };
 
     for inner in &mut manifest.inner {
-        add_built_plugins(text.file, inner);
+        complete_built_processes(text.file, inner);
+        add_storage_faults(text.file, inner);
         let mut entries = inner.config.entries.iter();
         if inner.service().is_some()
             && entries.any(|entry| entry.text().contains("://"))
@@ -84,13 +98,60 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
     });
 }
 
-/// Gives the processes with a built image the plugins that are known from its Dockerfile.
-fn add_built_plugins(file: &ConfigFile, inner: &mut EmbeddedConfig) {
+/// True if a service gets a file in which an option has the value of the variable at `place`. `path` is the
+/// real path of the compose file.
+fn repeats_file(file: &ConfigFile, path: &Path, option: &str, place: Span) -> bool {
+    let text = read_text(path).unwrap_or_default();
+    let written = text.get(place.start..place.end).unwrap_or("");
+    let value = written
+        .rsplit('=')
+        .next()
+        .unwrap_or("")
+        .trim_matches(['"', '\'']);
+
+    services_of(path, &file.bounds).iter().any(|container| {
+        let version = container
+            .version()
+            .map_or(Version::V1_20, |(version, _)| version);
+        let service_file = ServiceFile::of(file, &container.service, version);
+        service_file.is_some_and(|service_file| service_file.sets(option, value))
+    })
+}
+
+/// Adds the faults of the directories in the `FLINK_PROPERTIES` of a service.
+fn add_storage_faults(file: &ConfigFile, inner: &mut EmbeddedConfig) {
+    let mut processes = inner.started.processes.iter();
+    let job_manager = processes.find(|process| process.is_job_manager());
+    let service = job_manager.and_then(|process| process.service.as_deref());
+    let container = service
+        .or(inner.service())
+        .and_then(|service| find_service(file, service));
+    let Some(container) = container.filter(|_| inner.form == Form::Appended) else {
+        return;
+    };
+
+    let (containers, config) = ([container.as_ref()], &inner.config);
+    let faults = &mut inner.started.faults;
+    faults.extend(missing_s3_option(&containers, config, &file.bounds));
+    // The manifest has the faults of a process that the start script starts directly.
+    if container
+        .process
+        .as_ref()
+        .is_none_or(|process| process.is_prepared)
+    {
+        faults.extend(unwritable_directories(&containers, config, &file.bounds));
+    }
+}
+
+/// Gives the processes with a built image what is known from its Dockerfile.
+fn complete_built_processes(file: &ConfigFile, inner: &mut EmbeddedConfig) {
     for process in &mut inner.started.processes {
         let service = process.service.as_deref();
         let container = service.and_then(|service| find_built_service(file, service));
         if let Some(known) = container.and_then(|container| container.process.clone()) {
-            Arc::make_mut(process).plugins.clone_from(&known.plugins);
+            let process = Arc::make_mut(process);
+            process.plugins.clone_from(&known.plugins);
+            process.calls_itself = known.calls_itself;
         }
     }
 }
@@ -241,6 +302,7 @@ fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultKind) -> boo
             let name = mount_path.rsplit('/').next().unwrap_or(mount_path);
             dockerfile.contains(name)
         }
+        FaultKind::NeedsRoot { .. } => !image.is_some_and(ImageVersion::runs_commands_as_flink),
         FaultKind::OldFileInImage { .. } => {
             let version = container.version();
             !container.writes_old_file || version.is_none_or(|(version, _)| version < Version::V2_0)

@@ -2,12 +2,13 @@
 //! configuration files that these containers get from the host.
 
 use super::built_service;
+use super::copy_source::{expanded, path_in_context};
 use super::directory_names::{DirectoryNames, is_dockerfile_name, is_resource};
 use super::project_files::root_above;
 use crate::config::decode;
 use crate::config::dockerfile::{self, BuiltImage, GivenFile};
 use crate::config::manifest::{
-    ComposeBuild, ComposeService, ComposeVariables, FlinkProcess, ImageMaker, ImageVersion,
+    ComposeBuild, ComposeService, ComposeVariables, FlinkProcess, ImageMaker, ImageVersion, Role,
     read_services,
 };
 use crate::flink::Version;
@@ -72,6 +73,12 @@ pub(super) struct DescribedContainer {
     /// The file that names this image.
     pub(super) image_file: PathBuf,
     pub(super) process: Option<Arc<FlinkProcess>>,
+    /// What a service starts, also with a script of Flink or from a shell.
+    pub(super) role: Option<Role>,
+    /// True for a service with an image of the Flink project.
+    pub(super) has_official_image: bool,
+    /// The volumes of a service that have a name or a path of the host.
+    pub(super) volumes: Vec<GivenFile>,
     /// True for a service whose `localhost` is the container itself.
     pub(super) has_own_localhost: bool,
     /// The options that its arguments set.
@@ -336,12 +343,10 @@ fn service_container(
     built_service::complete_process(&mut service, built_image);
     let mut files = Vec::new();
     let mut words = service.words;
-    let mut image = service.image.as_deref().and_then(ImageVersion::of);
+    // An image that is built only has this name. A version in it is a good guess.
+    let named_image = service.image.as_deref().and_then(ImageVersion::of);
+    let mut image = named_image.filter(|image| !service.is_built || !image.is_latest());
     let mut image_file = path;
-    if service.is_built {
-        // The image only has this name. A version in it is a good guess.
-        image = image.filter(|image| !image.is_latest());
-    }
     if let Some((dockerfile, context, built_image)) = &built {
         files.extend(copied_files(built_image, &[context.as_path()]));
         words.extend(built_image.other_lines.iter().cloned());
@@ -376,6 +381,9 @@ fn service_container(
         image_file,
         misplaced_files,
         process: service.process.map(Arc::new),
+        role: service.role,
+        has_official_image: service.has_official_image,
+        volumes: service.volumes,
         has_own_localhost: service.has_own_localhost,
         arguments: service.arguments,
         variables: service.variables,
@@ -425,6 +433,9 @@ fn image_container(path: &Path, image: &BuiltImage, contexts: &[&Path]) -> Descr
         image: image_version(image),
         image_file: path.to_owned(),
         process: None,
+        role: None,
+        has_official_image: false,
+        volumes: Vec::new(),
         has_own_localhost: false,
         arguments: Vec::new(),
         variables: ComposeVariables::default(),
@@ -490,8 +501,8 @@ fn copied_files(
 ) -> impl Iterator<Item = MountedFile> + use<> {
     let mut files = Vec::new();
     for copy in &image.copies {
-        let source = copy.source.trim_start_matches('/');
-        let Some((directory, names)) = expanded(source) else {
+        let source = path_in_context(&copy.source);
+        let Some((directory, names)) = expanded(source, &CONFIG_NAMES) else {
             continue;
         };
         for name in names {
@@ -522,16 +533,11 @@ fn copied_files(
     files.into_iter()
 }
 
-/// A path with its `*` replaced by the names of Flink's files: the directory, and the names in it.
-/// Without `*`, the whole path is the name.
-fn expanded(source: &str) -> Option<(&str, Vec<&str>)> {
-    let (directory, name) = source.rsplit_once('/').unwrap_or(("", source));
-    let Some((start, end)) = name.split_once('*') else {
-        return Some(("", vec![source]));
-    };
-    let matches = |name: &&str| name.starts_with(start) && name.ends_with(end);
-    let names: Vec<&str> = CONFIG_NAMES.into_iter().filter(matches).collect();
-    (!names.is_empty()).then_some((directory, names))
+/// The services of a compose file. `path` has no links.
+pub(super) fn services_of(path: &Path, bounds: &Bounds) -> Vec<Rc<DescribedContainer>> {
+    let levels = around(path.parent().unwrap_or(path), bounds);
+    let containers = levels.iter().take(1).flat_map(|level| &level.containers);
+    containers.filter(|c| c.path == path).cloned().collect()
 }
 
 /// Divides the files of a container into those that Flink looks for, and configuration files at other

@@ -1,6 +1,7 @@
 //! Finds services of a compose file whose image cannot be built.
 
 use super::containers::{DescribedContainer, normalized, read_text};
+use super::copy_source::path_in_context;
 use super::files_around::is_never_created;
 use super::readers::find_service;
 use crate::config::manifest::{ContainerFault, FaultKind, Refusal, build_failure};
@@ -75,8 +76,7 @@ fn missing_copy(container: &DescribedContainer, bounds: &Bounds) -> Option<Refus
 
     let mut sources = copies.map(|copy| copy.source.as_str());
     let source = sources.find(|source| {
-        // Docker ignores `..` at the beginning: a path cannot leave the context.
-        let inside = source.trim_start_matches("../").trim_start_matches('/');
+        let inside = path_in_context(source);
         let is_literal = dockerfile.contains(&format!(" {source} "));
         is_literal
             && is_written_file(source)

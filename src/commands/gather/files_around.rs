@@ -55,7 +55,7 @@ pub(super) fn is_never_created(path: &Path, source: &str, bounds: &Bounds) -> bo
         .flatten()
         .flatten()
         .map(|entry| entry.file_name());
-    let has_template = names.any(|other| is_template_of(&other.to_string_lossy(), name));
+    let has_template = names.any(|other| other.to_string_lossy().contains(name));
 
     let writes_file = |text: &str| {
         // `COPY` in a Dockerfile reads the file.

@@ -4,16 +4,19 @@ use super::containers::{
     CONFIG_NAMES, DescribedContainer, MountedFile, around, config_names, read_text,
 };
 use super::embedded_version::{LATEST_IMAGE, NAME_A_VERSION};
-use super::files_around::{is_created_by_docker, may_be_merged};
+use super::files_around::may_be_merged;
+use super::one_sided_file::one_sided_option;
+use super::s3_server::missing_s3_option;
+use super::service_directories::{unshared_directory, unwritable_directories};
 use crate::config::decode;
 use crate::config::manifest::{
-    ContainerFault, FaultKind, FlinkProcess, ImageVersion, LOCAL_DIRECTORIES, LOG_FILES, Role,
-    first_local_directory, is_host_directory,
+    ContainerFault, FaultKind, FlinkProcess, ImageVersion, LOG_FILES, Role, turns_on_ha,
 };
+use crate::config::masters::is_loopback;
 use crate::config::{self, Config, Entry, Reader};
 use crate::flink::image_release::{detected_version, named_version};
 use crate::flink::target::{Choice, Completeness, FactSource, FileName, FileRole, Target};
-use crate::flink::{Version, java, options};
+use crate::flink::{Version, java};
 use crate::io::{Bounds, ConfigFile};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -138,8 +141,15 @@ impl FileReaders {
             !self.readers.is_empty() && containers.clone().all(|c| c.has_own_localhost);
         target.started.lacks_log_file = self.readers.iter().any(FileReader::lacks_log_file);
         target.started.opens_packages = containers.any(|c| c.variables.opens_packages);
-        let unwritable = self.unwritable_directories(config, target.version, bounds);
-        target.started.faults.extend(unwritable);
+
+        let readers = self.readers.iter();
+        let containers: Vec<_> = readers.map(|reader| reader.container.as_ref()).collect();
+        let faults = &mut target.started.faults;
+        faults.extend(unwritable_directories(&containers, config, bounds));
+        faults.extend(unshared_directory(&containers, config, bounds));
+        faults.extend(missing_s3_option(&containers, config, bounds));
+        faults.extend(one_sided_option(&containers, config, bounds));
+        faults.extend(self.shared_address(config, target.version));
     }
 
     /// The Java version of the images, if they have the same one.
@@ -203,65 +213,26 @@ impl FileReaders {
         known
     }
 
-    /// The directories on volumes that Docker creates for root, as faults of their containers: the first
-    /// for checkpoints, and the one for the state of running jobs.
-    fn unwritable_directories(
-        &self,
-        config: &Config,
-        version: Version,
-        bounds: &Bounds,
-    ) -> impl Iterator<Item = ContainerFault> + use<> {
-        let directories = options::recovery_directories(config, version);
-        let mut checkpoints = directories.filter(|entry| !entry.key.starts_with("high-avail"));
-        let for_checkpoints = checkpoints.find_map(|entry| {
-            let value = entry.text();
-            let path = value.trim().strip_prefix("file:")?.trim_start_matches('/');
-            self.directory_for_root(entry, &format!("/{path}"), true, bounds)
+    /// Reports the address in the file, if several JobManagers with high availability keep it.
+    fn shared_address(&self, config: &Config, version: Version) -> Option<ContainerFault> {
+        let entry = config.get(RPC_ADDRESS)?;
+        let mut job_managers = self.readers.iter().filter(|reader| {
+            let mut processes = reader.container.process.iter();
+            processes.any(|p| p.is_job_manager() && p.has_own_network && p.shows_arguments)
+                && reader.container.variables.command.len() == 1
+                && !reader.file.loses_address(config, version)
         });
+        let (first, second) = (job_managers.next()?, job_managers.next()?);
 
-        let local = config.get(LOCAL_DIRECTORIES).and_then(|entry| {
-            let path = first_local_directory(&entry.text())?;
-            self.directory_for_root(entry, &path, false, bounds)
-        });
-        for_checkpoints.into_iter().chain(local)
-    }
-
-    /// The fault of an option, if a process has its directory on a volume for root.
-    fn directory_for_root(
-        &self,
-        entry: &Entry,
-        path: &str,
-        is_for_job_manager: bool,
-        bounds: &Bounds,
-    ) -> Option<ContainerFault> {
-        // Options of the compose file are reported there.
-        if entry.value_span.is_empty() {
-            return None;
-        }
-        let mut containers = self.readers.iter().map(|reader| &reader.container);
-        containers.find_map(|container| {
-            let process = container.process.as_ref()?;
-            let volume = container.root_volumes.iter().find(|volume| {
-                let rest = path.strip_prefix(&volume.target);
-                rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-            })?;
-            let is_host_directory = is_host_directory(&volume.source);
-            let is_for_root =
-                !is_host_directory || is_created_by_docker(&container.path, &volume.source, bounds);
-
-            let is_fault = is_for_root && process.is_job_manager() == is_for_job_manager;
-            is_fault.then(|| ContainerFault {
-                kind: FaultKind::UnwritableDirectory {
-                    option: entry.key.clone(),
-                    mount_path: volume.target.clone(),
-                    volume: volume.source.clone(),
-                    is_host_directory,
-                },
-                place: entry.value_span,
-                other_places: Vec::new(),
-                built_service: None,
-            })
-        })
+        let added = first.added_options(config, version);
+        let is_one_cluster = first.container.path == second.container.path
+            && added == second.added_options(config, version)
+            && turns_on_ha(|key| config.get(key).map(Entry::text));
+        let name = entry.text().trim().to_owned();
+        let is_announced =
+            !added.contains_key(RPC_ADDRESS) && !name.contains('$') && !is_loopback(&name);
+        let kind = FaultKind::SharedAddress { name };
+        (is_one_cluster && is_announced).then(|| ContainerFault::new(kind, entry.value_span))
     }
 
     /// Corrects whether Flink reads the file.

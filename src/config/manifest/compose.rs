@@ -1,5 +1,6 @@
 //! The services of a compose file: what they start, and which files they give to Flink.
 
+use super::arguments::Role;
 use super::compose_file::{ComposeFile, image_key};
 use super::flink_container::{FlinkContainer, FlinkContainers, runs_as_flink};
 use super::image::with_default_values;
@@ -8,6 +9,7 @@ use super::names::PROPERTIES;
 use super::placed_text::PlacedText;
 use super::process::{ConfigSource, Disk, FlinkProcess, ImageMaker, ProcessMount};
 use super::properties;
+use super::service_command::{command_line, started_role};
 use super::unwritable_directory::root_volume;
 use super::workload::{
     ContainerSetup, Variable, covers_config, image_maker, list, read_variables, words,
@@ -30,6 +32,10 @@ pub struct ComposeService {
     pub is_built: bool,
     /// `None` for a service that starts something else, or a script of its own.
     pub process: Option<FlinkProcess>,
+    /// What it starts, also with a script of Flink or from a shell.
+    pub role: Option<Role>,
+    /// True if it names an image of the Flink project, and does not build it.
+    pub has_official_image: bool,
     /// False if it sets another user than the images of Flink.
     pub runs_as_flink: bool,
     /// True if `localhost` is the container itself.
@@ -39,6 +45,8 @@ pub struct ComposeService {
     pub variables: ComposeVariables,
     /// What it gets from the host, without the files of its image.
     pub files: Vec<GivenFile>,
+    /// Its volumes that have a name or a path of the host.
+    pub volumes: Vec<GivenFile>,
     /// The volumes and directories that Docker creates for root, unless they exist.
     pub root_volumes: Vec<GivenFile>,
     /// The jars of plugins that it adds to its image. `None` if the file does not show it.
@@ -60,6 +68,10 @@ pub struct ComposeVariables {
     pub hides_properties: bool,
     /// `JOB_MANAGER_RPC_ADDRESS`
     pub job_manager_address: Option<String>,
+    /// True if the service has that variable, with or without a value.
+    pub sets_address: bool,
+    /// True if the service has `entrypoint`, even an empty one.
+    pub has_entrypoint: bool,
     /// True if `TASK_MANAGER_NUMBER_OF_TASK_SLOTS` is set.
     pub sets_slots: bool,
     /// `FLINK_CONF_DIR`
@@ -79,7 +91,7 @@ fn is_invented(variable: &Variable<'_>) -> bool {
 }
 
 impl ComposeVariables {
-    fn read(setup: &ContainerSetup<'_>) -> Self {
+    fn read(service: Part<'_>, setup: &ContainerSetup<'_>) -> Self {
         let text = setup.value_of(PROPERTIES).unwrap_or("");
         let value_of = |name: &str| setup.value_of(name).map(with_default_values);
         let command = setup.entrypoint.iter().chain(&setup.arguments);
@@ -94,6 +106,11 @@ impl ComposeVariables {
                         .iter()
                         .any(|variable| variable.name == PROPERTIES),
             job_manager_address: value_of("JOB_MANAGER_RPC_ADDRESS"),
+            sets_address: setup
+                .variables
+                .iter()
+                .any(|v| v.name == "JOB_MANAGER_RPC_ADDRESS"),
+            has_entrypoint: service.get("entrypoint").is_some(),
             sets_slots: setup
                 .value_of("TASK_MANAGER_NUMBER_OF_TASK_SLOTS")
                 .is_some(),
@@ -220,7 +237,7 @@ fn first_words<'a>(words: impl Iterator<Item = &'a str>) -> Vec<String> {
 
 impl ComposeService {
     fn text_bytes(&self) -> usize {
-        let files = self.files.iter();
+        let files = self.files.iter().chain(&self.volumes);
         let paths = files.map(|file| file.source.len() + file.target.len());
         let words = self.words.iter().map(String::len);
         paths.chain(words).sum()
@@ -236,23 +253,13 @@ impl ComposeService {
         let mut process = read_service(name, service, &containers.compose_file);
         containers.add_service(name, service, &mut process);
         let container = containers.all.last().filter(|last| last.name == name);
+        let role = process.as_ref().map(|process| process.role);
         let mut arguments = Vec::new();
         if let Some(process) = &mut process {
             let properties = std::mem::take(&mut process.properties).into_iter();
             let set_options = properties.filter(|property| property.fault.is_none());
             arguments = set_options.map(|p| (p.key, p.value)).collect();
-            process.host = None;
-            process.container = None;
-            process.memory_limit = MemoryLimit::of_service(service).map(|limit| MemoryLimit {
-                text: PlacedText {
-                    span: Span::default(),
-                    ..limit.text
-                },
-                ..limit
-            });
-            if let Some(replicas) = &mut process.replicas {
-                replicas.span = Span::default();
-            }
+            remove_places(process, service);
         }
 
         let volumes = list(service, "volumes").filter_map(read_volume);
@@ -268,17 +275,47 @@ impl ComposeService {
             image: service.get("image").and_then(Part::text).map(str::to_owned),
             build: service.get("build").and_then(read_build),
             is_built: service.get("build").is_some(),
+            role: role.or_else(|| started_role(&command_line(service))),
+            has_official_image: container.is_some_and(|c| c.image_maker == ImageMaker::Flink),
+            volumes: container.map(shared_volumes).unwrap_or_default(),
             process,
             has_own_localhost: containers.compose_file.has_own_localhost(name, service),
             plugins: container.and_then(FlinkContainer::enabled_plugins),
             runs_as_flink: runs_as_flink(service),
             arguments,
-            variables: ComposeVariables::read(&setup),
+            variables: ComposeVariables::read(service, &setup),
             files: volumes.chain(configs).collect(),
             root_volumes: Vec::new(),
             words: first_words(command.map(|word| word.text.as_str()).chain(values)),
         }
     }
+}
+
+/// Removes the places in the compose file, which mean nothing in another file.
+fn remove_places(process: &mut FlinkProcess, service: Part<'_>) {
+    process.host = None;
+    process.container = None;
+    process.memory_limit = MemoryLimit::of_service(service).map(|limit| MemoryLimit {
+        text: PlacedText {
+            span: Span::default(),
+            ..limit.text
+        },
+        ..limit
+    });
+    if let Some(replicas) = &mut process.replicas {
+        replicas.span = Span::default();
+    }
+}
+
+fn shared_volumes(container: &FlinkContainer) -> Vec<GivenFile> {
+    let volumes = container.volumes.iter().filter_map(|volume| {
+        Some(GivenFile {
+            source: volume.source.clone()?,
+            target: volume.path.trim_end_matches('/').to_owned(),
+            is_read_only: false,
+        })
+    });
+    volumes.collect()
 }
 
 /// The process of a service in a compose file.

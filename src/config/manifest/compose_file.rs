@@ -2,7 +2,9 @@
 //! whom.
 
 use super::image::known_text;
-use super::workload::list;
+use super::process::ImageMaker;
+use super::service_command::{command_line, only_uses_volumes, started_role};
+use super::workload::{image_maker, list};
 use crate::config::yaml::document::Part;
 use std::collections::{HashMap, HashSet};
 
@@ -13,6 +15,8 @@ const MOST_ITEMS: usize = 200;
 pub(super) struct ComposeFile {
     /// The images that a service builds.
     built_images: HashSet<String>,
+    /// The images with which a service starts Flink, each as [`image_source`] names it.
+    flink_images: HashSet<String>,
     /// The services and containers whose network another service joins with `network_mode`.
     joined: HashSet<String>,
     /// The name that Docker gives to each network of the file. `None` for an external one.
@@ -28,11 +32,35 @@ pub(super) struct ServiceNetworks {
     pub(super) names: Option<Vec<String>>,
     /// True if other hosts can call a JobManager in this service.
     pub(super) publishes_rpc_port: bool,
+    /// `container_name` and the aliases of the service.
+    pub(super) other_names: Vec<String>,
+    /// The entries of `links`: `jobmanager:leader`.
+    pub(super) links: Vec<String>,
+    /// True if the service resolves names as the host does.
+    pub(super) has_names_of_host: bool,
 }
 
 /// `orders` for `orders:latest`. Both are one image.
 pub(super) fn image_key(image: &str) -> &str {
     image.strip_suffix(":latest").unwrap_or(image)
+}
+
+/// Equal for two services with the same image, whether they name it or build it.
+fn image_source(service: Part<'_>) -> String {
+    let build = service.get("build");
+    let parts = [
+        service.get("image"),
+        build,
+        service.at(&["build", "context"]),
+        service.at(&["build", "dockerfile"]),
+        service.at(&["build", "target"]),
+    ];
+    let texts = parts.map(|part| part.and_then(Part::text).unwrap_or(""));
+    if texts[0].is_empty() {
+        texts.join(" ")
+    } else {
+        texts[0].to_owned()
+    }
 }
 
 impl ComposeFile {
@@ -42,6 +70,10 @@ impl ComposeFile {
             let text = |key: &str| service.get(key).and_then(Part::text);
             if let (Some(image), Some(_)) = (text("image"), service.get("build")) {
                 self.built_images.insert(image_key(image).to_owned());
+            }
+            let line = command_line(service);
+            if line.starts_with("jobmanager") || started_role(&line).is_some() {
+                self.flink_images.insert(image_source(service));
             }
             let mode = text("network_mode").and_then(known_text);
             if let Some((_, name)) = mode.as_deref().and_then(|mode| mode.split_once(':')) {
@@ -61,6 +93,14 @@ impl ComposeFile {
         let image = service.get("image").and_then(Part::text);
         service.get("build").is_some()
             || image.is_some_and(|image| self.built_images.contains(image_key(image)))
+    }
+
+    /// False for a service with the image of Flink that only runs one of Flink's programs.
+    pub(super) fn may_prepare_volumes(&self, service: Part<'_>) -> bool {
+        let source = image_source(service);
+        let has_flink_image = self.flink_images.contains(&source)
+            || !self.is_built(service) && image_maker(&source) == Some(ImageMaker::Flink);
+        !has_flink_image || !only_uses_volumes(&command_line(service))
     }
 
     /// False if the service has the network of the host, or shares one with another container.
@@ -99,7 +139,15 @@ impl ComposeFile {
         let is_closed = other_ways.iter().all(|key| service.get(key).is_none());
         let mut ports =
             list(service, "ports").filter_map(|port| port.get("target").unwrap_or(port).text());
+        let aliases = pairs(service, "networks").flat_map(|(_, network)| list(network, "aliases"));
+        let other_names = service.get("container_name").into_iter().chain(aliases);
+        let text_of = |part: Part<'_>| part.text().map(str::to_owned);
+        let is_on_host = service.get("network_mode").and_then(Part::text) == Some("host");
         ServiceNetworks {
+            other_names: other_names.filter_map(text_of).collect(),
+            links: list(service, "links").filter_map(text_of).collect(),
+            has_names_of_host: is_on_host
+                && other_ways[1..].iter().all(|key| service.get(key).is_none()),
             names: names.filter(|_| is_closed),
             publishes_rpc_port: ports.any(|port| port.contains("6123")),
         }

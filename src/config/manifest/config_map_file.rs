@@ -34,7 +34,7 @@ impl ConfigMapFile {
 }
 
 /// True if an option names a mode of high availability. `value_of` returns the value of an option.
-pub(super) fn turns_on_ha(value_of: impl Fn(&str) -> Option<String>) -> bool {
+pub fn turns_on_ha(value_of: impl Fn(&str) -> Option<String>) -> bool {
     let keys = [
         "high-availability.type",
         "high-availability",

@@ -7,15 +7,16 @@ use super::embedded_config::EmbeddedConfig;
 use super::flink_container::FlinkContainer;
 use super::image::known_text;
 use super::object_name::ObjectName;
-use super::process::Disk;
+use super::process::{Disk, FlinkProcess};
 use super::service::Pod;
 use super::service_fault::VisibleNetwork;
 use crate::config::source::Span;
 
 /// The options with directories that both processes use.
-pub(super) const OPTIONS: [&str; 4] = [
+pub const DIRECTORY_OPTIONS: [&str; 5] = [
     "execution.checkpointing.dir",
     "state.checkpoints.dir",
+    "state.backend.fs.checkpointdir",
     "execution.checkpointing.savepoint-dir",
     "state.savepoints.dir",
 ];
@@ -37,7 +38,7 @@ pub(super) fn unshared_directory(containers: &[ConfiguredContainer<'_>]) -> Opti
         return None;
     };
 
-    OPTIONS.into_iter().find_map(|option| {
+    DIRECTORY_OPTIONS.into_iter().find_map(|option| {
         let path = local_path(job_manager, option)?;
         let mut task_managers = containers.iter().filter(|c| c.is_task_manager());
         let other = task_managers.find(|other| is_unshared(job_manager, **other, &path))?;
@@ -85,11 +86,11 @@ pub(super) fn unmounted_directory(
         return None;
     }
     let task_managers: Vec<&Pod> = pods()
-        .filter(|pod| pod.role() == Some(Role::TaskManager))
+        .filter(|pod| pod.role() == Some(Role::TaskManager) && !calls_another(pod, inner))
         .collect();
     let first = task_managers.first()?;
 
-    OPTIONS.into_iter().find_map(|option| {
+    DIRECTORY_OPTIONS.into_iter().find_map(|option| {
         let entry = inner.config.get(option)?;
         let path = path_of_file_uri(entry.text().trim())?;
         // People keep alternatives in one directory, so one TaskManager with the volume is enough.
@@ -106,6 +107,21 @@ pub(super) fn unmounted_directory(
     })
 }
 
+/// True if a TaskManager calls another JobManager than the one with this configuration.
+fn calls_another(task_manager: &Pod, inner: &EmbeddedConfig) -> bool {
+    let called_by = |process: &FlinkProcess| Some(process.called_address.as_ref()?.text.clone());
+    let option = inner.config.get("jobmanager.rpc.address");
+    let own = option
+        .map(|entry| entry.text().trim().to_owned())
+        .or_else(|| called_by(inner.started.processes.first()?));
+    let called = task_manager.process.as_ref().and_then(called_by);
+
+    // `quay` and `quay.default.svc` are one Service.
+    own.zip(called).is_some_and(|(own, called)| {
+        !own.contains('$') && own.split('.').next() != called.split('.').next()
+    })
+}
+
 /// The directory of an option, if it has the scheme `file:`.
 pub(super) fn local_path(configured: ConfiguredContainer<'_>, option: &str) -> Option<String> {
     let value = configured.option(option)?;
@@ -116,7 +132,7 @@ pub(super) fn local_path(configured: ConfiguredContainer<'_>, option: &str) -> O
 }
 
 /// `/data` for `file:///data/`. `None` for another scheme, and for a path with a variable.
-fn path_of_file_uri(value: &str) -> Option<String> {
+pub fn path_of_file_uri(value: &str) -> Option<String> {
     let path = value.strip_prefix("file:")?.trim_start_matches('/');
     (!path.is_empty() && !path.contains('$')).then(|| format!("/{}", path.trim_end_matches('/')))
 }

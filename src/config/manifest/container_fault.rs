@@ -154,6 +154,18 @@ pub enum FaultKind {
     OldFileInImage { context: String },
     /// A service mounts `source` as Flink's configuration file, and the host does not have it.
     MissingConfigFile { source: String },
+    /// This service needs an option of a file that only the other kind of process gets.
+    OneSidedOption { option: String, service: String },
+    /// A directory is on MinIO, and no option names the server.
+    NoS3Endpoint { option: String },
+    /// The endpoint is MinIO, and Flink calls this host, whose name begins with the bucket.
+    NoPathStyle { host: String },
+    /// A TaskManager in the network of the host calls the service with this name.
+    NameOnHost { name: String },
+    /// The user `flink` runs this command, which only root can run.
+    NeedsRoot { command: String },
+    /// `standalone-job` has no jar with a job.
+    NoJobJar,
     /// A compose file starts a JobManager, but no TaskManager.
     NoTaskManager,
 }
@@ -283,7 +295,7 @@ impl ContainerFault {
         Self::new(FaultKind::Workload(fault), place)
     }
 
-    pub(super) const fn new(kind: FaultKind, place: Span) -> Self {
+    pub const fn new(kind: FaultKind, place: Span) -> Self {
         Self {
             kind,
             place,

@@ -8,7 +8,7 @@ use super::config_map_file::turns_on_ha;
 use super::configured_container::ConfiguredContainer;
 use super::container_directories::unshared_directory;
 use super::container_fault::{ContainerFault, FaultKind, Refusal};
-use super::container_start::{hidden_jars, start_fault};
+use super::container_start::{command_for_root, hidden_jars, start_fault};
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
 use super::flink_container::{FlinkContainer, FlinkContainers};
 use super::job_manager_address::address_faults;
@@ -96,6 +96,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
         let container = configured.container;
         faults.extend(absent_plugins(container));
         faults.extend(start_fault(container, shows_commands));
+        faults.extend(command_for_root(container));
         faults.extend(lost_argument(container));
         faults.extend(option_without_flag(*configured));
         faults.extend(colon_in_command(container));

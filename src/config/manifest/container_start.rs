@@ -1,10 +1,13 @@
 //! What the command of a container means to the images of Flink.
 
+use super::arguments::Role;
 use super::called_script::{file_name, last_shell_command};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::FlinkContainer;
+use super::image::ImageVersion;
 use super::placed_text::PlacedText;
 use super::process::ImageMaker;
+use super::template::contains_any;
 use super::unwritable_directory::is_host_directory;
 use std::collections::HashSet;
 
@@ -53,6 +56,8 @@ pub(super) fn start_fault(
         let last_command = in_shell.as_deref();
         unknown_program(container)
             .or_else(|| misspelt_role(container))
+            .or_else(|| invented_role(container))
+            .or_else(|| job_without_jar(container))
             .or_else(|| role_in_shell(last_command?))
             .or_else(|| ended_command(last_command.unwrap_or(&texts)))
             .or_else(|| action_as_address(&words))
@@ -116,6 +121,76 @@ fn misspelt_role(container: &FlinkContainer) -> Option<FaultKind> {
         command: word.to_owned(),
         help: format!("write `{role}`"),
     })
+}
+
+/// Words that look like roles, but that no start script knows.
+fn invented_role(container: &FlinkContainer) -> Option<FaultKind> {
+    let word = container.arguments.first()?.text.as_str();
+    let help = match word {
+        "sql-client" => "write `bin/sql-client.sh`",
+        "sql-gateway" => "write `bin/sql-gateway.sh start-foreground`",
+        "historyserver" => "write `history-server`",
+        "webclient" | "webui" => "remove this container: the JobManager serves the web UI",
+        _ => return None,
+    };
+    container
+        .entrypoint
+        .is_empty()
+        .then(|| FaultKind::NothingRuns {
+            command: word.to_owned(),
+            help: help.to_owned(),
+        })
+}
+
+/// The images have no job on their class path, so a service must mount its jar or name it.
+fn job_without_jar(container: &FlinkContainer) -> Option<FaultKind> {
+    let process = container.process.as_ref()?;
+    let is_checked = container.is_service()
+        && process.role == Role::Application
+        && !process.is_prepared
+        && !process.is_sample
+        && !container.has_other_config
+        && !container.has_unseen_variables;
+
+    let arguments = container.arguments.iter().map(|word| &word.text);
+    let mut texts = arguments.chain(container.variables.iter().map(|variable| &variable.value));
+    let names_job = texts.any(|text| contains_any(text, &["jar", "-py", "$", "org.apache.flink"]));
+    (is_checked && container.volumes.is_empty() && !names_job).then_some(FaultKind::NoJobJar)
+}
+
+/// Reports `command: bash -c "apt-get update && ..."`. The start script runs it as the user `flink`.
+pub(super) fn command_for_root(container: &FlinkContainer) -> Option<ContainerFault> {
+    let mut versions = container.image_version.iter();
+    let is_run_as_flink = container.is_built || versions.any(ImageVersion::runs_commands_as_flink);
+    let is_checked = container.is_service() && container.may_be_official() && is_run_as_flink;
+    let ([], [shell, flag, line]) = (&container.entrypoint[..], &container.arguments[..]) else {
+        return None;
+    };
+    if !is_checked || !["sh", "bash"].contains(&file_name(&shell.text)) || flag.text != "-c" {
+        return None;
+    }
+
+    // Behind `;`, `||` or a line break, the shell goes on after a failure.
+    let joined = line.text.replace("\\\n", " ");
+    let commands: Vec<&str> = joined.split("&&").map(str::trim).collect();
+    if commands
+        .iter()
+        .any(|command| command.contains([';', '|', '\n', '&']))
+    {
+        return None;
+    }
+    let command = commands.iter().find_map(|command| {
+        let mut words = command
+            .split_whitespace()
+            .filter(|word| !word.starts_with('-'));
+        match (words.next()?, words.next()?) {
+            (program @ ("apt" | "apt-get"), action @ ("update" | "install")) => {
+                Some(format!("{program} {action}"))
+            }
+            _ => None,
+        }
+    })?;
+    Some(container.official_fault(FaultKind::NeedsRoot { command }, container.start_place()))
 }
 
 /// A shell has no program `jobmanager`. Only the start script knows this word.

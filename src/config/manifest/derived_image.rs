@@ -2,6 +2,7 @@
 
 use super::called_script::file_name;
 use super::flink_container::is_run_as_flink;
+use super::plain_jars::PLAIN_JARS;
 use super::process::ImageMaker;
 use super::template::contains_any;
 use super::workload::image_maker;
@@ -28,20 +29,6 @@ const FILE_SYSTEM_WORDS: [&str; 7] = [
     "flink/opt",
     " opt/",
     "flink_lib",
-];
-
-/// Parts of the names of jars that contain no file system. Any other jar can bundle one.
-const PLAIN_JARS: [&str; 10] = [
-    "avro",
-    "connector",
-    "jackson",
-    "jdbc",
-    "json",
-    "kafka-clients",
-    "metrics",
-    "mysql",
-    "parquet",
-    "postgresql",
 ];
 
 /// Endings of single files. A copy of anything else can bring whole directories.

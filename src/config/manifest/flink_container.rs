@@ -7,6 +7,7 @@ use super::image::{ImageVersion, known_text};
 use super::memory_limit::MemoryLimit;
 use super::object::Object;
 use super::placed_text::PlacedText;
+use super::plain_jars::is_plain_jar;
 use super::port_name::refused_port_name;
 use super::process::{FlinkProcess, ImageMaker};
 use super::workload::{container_image_maker, covers_config, image_maker, list, pod_spec, words};
@@ -171,9 +172,9 @@ fn plugins_of(variables: &[ContainerVariable]) -> Vec<String> {
 /// True if a volume at this path can bring jars for Flink itself.
 fn may_have_jars(path: &str) -> bool {
     let path = path.trim_end_matches('/');
-    ["/opt/flink/lib", "/opt/flink/plugins"]
-        .iter()
-        .any(|directory| path.starts_with(directory) || directory.starts_with(path))
+    let mut directories = ["/opt/flink/lib", "/opt/flink/plugins"].into_iter();
+    !is_plain_jar(path)
+        && directories.any(|directory| path.starts_with(directory) || directory.starts_with(path))
 }
 
 /// The containers of a file, and what it says about all of its services.
@@ -260,7 +261,12 @@ impl FlinkContainers {
         let volumes: Vec<MountedVolume> = list(service, "volumes")
             .filter_map(service_volume)
             .collect();
-        if process.is_none() {
+        // Only a service with `entrypoint` runs its commands as root.
+        let may_be_root = service.get("entrypoint").is_some();
+        let runs_commands = process
+            .as_ref()
+            .is_none_or(|p| p.is_prepared && may_be_root);
+        if runs_commands && self.compose_file.may_prepare_volumes(service) {
             let sources = volumes.iter().filter_map(|volume| volume.source.clone());
             self.other_volumes.extend(sources);
         }

@@ -87,6 +87,12 @@ impl ImageVersion {
         self.release == LATEST
     }
 
+    /// True if the start script of this official image changes to the user `flink` for any command. Older
+    /// scripts do that only for Flink's own processes.
+    pub fn runs_commands_as_flink(&self) -> bool {
+        self.is_latest() || minor_release(&self.release).is_some_and(|release| release > (1, 12))
+    }
+
     /// True if both are the same minor version: `1.18.0` and `1.18.1`.
     pub fn is_same_release(&self, other: &Self) -> bool {
         minor_release(&self.release) == minor_release(&other.release)

@@ -79,7 +79,7 @@ pub(super) fn address_faults(
 
     if let (&[job_manager], Some(name), true) = (&job_managers[..], called_name, faults.is_empty())
     {
-        faults.extend(nameless_job_manager(*job_manager, name));
+        faults.extend(nameless_job_manager(*job_manager, name, containers));
     }
     if let (&[job_manager], true) = (&job_managers[..], faults.is_empty()) {
         let mut faults_of_callers =
@@ -240,17 +240,27 @@ fn unknown_service(
     Some(container.official_fault(kind, container.variable(VARIABLE)?.place))
 }
 
-/// Reports a JobManager without an address, if TaskManagers call it by the name of its service.
+/// Reports a JobManager without an address, if TaskManagers call it by a name that Docker gives it.
 fn nameless_job_manager(
     job_manager: ConfiguredContainer<'_>,
     name: String,
+    all: &[ConfiguredContainer<'_>],
 ) -> Option<ContainerFault> {
     let container = job_manager.container;
     let process = container.process.as_ref();
     let has_host = process.is_some_and(|process| process.host.is_some());
-    let has_name = has_host || container.host_name.is_some();
+    let mut host_names = container.host_name.iter();
+    let has_name =
+        has_host || host_names.any(|own| own.eq_ignore_ascii_case(&name) || own.contains('$'));
     let is_nameless = matches!(address(job_manager), Address::Missing) && !has_name;
-    (is_nameless && container.is_service() && container.name == name).then(|| {
+
+    let link = format!("{}:{name}", container.name);
+    let is_called = container.name == name
+        || container.networks.other_names.contains(&name)
+        || all
+            .iter()
+            .any(|other| other.container.networks.links.contains(&link));
+    (is_nameless && container.is_service() && is_called).then(|| {
         container.official_fault(
             FaultKind::NamelessJobManager { name },
             container.start_place(),

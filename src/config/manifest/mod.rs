@@ -52,6 +52,7 @@ mod patches;
 mod permissions;
 mod place;
 mod placed_text;
+mod plain_jars;
 mod plugin_jar;
 mod pod_container;
 mod port_name;
@@ -62,6 +63,7 @@ mod related;
 mod repeated_variables;
 mod search;
 mod service;
+mod service_command;
 mod service_fault;
 mod service_link;
 mod spec_options;
@@ -83,6 +85,8 @@ pub use called_script::file_name;
 pub use chart_ports::add_port_faults;
 pub use chart_template::{chart_image, has_templated_file, known_options, may_add_plugins};
 pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services};
+pub use config_map_file::turns_on_ha;
+pub use container_directories::{DIRECTORY_OPTIONS, path_of_file_uri};
 pub use container_fault::{
     BareEffect, ContainerFault, FaultKind, LostArgument, OptionPlace, PluginFault, Refusal,
     ServiceFault,
@@ -106,10 +110,13 @@ pub use process::{ConfigSource, Disk, FlinkProcess, ImageMaker};
 pub use properties::remove_comments;
 pub use related::{ObjectIndex, RelatedObjects};
 pub use search::{find, find_in_values};
+pub use service_command::OWNER_PROGRAMS;
 pub use service_link::add_callers;
 pub use started::StartedProcesses;
 pub use templated_object::{add_templated_objects, has_templated_object};
-pub use unwritable_directory::{LOCAL_DIRECTORIES, first_local_directory, is_host_directory};
+pub use unwritable_directory::{
+    HA_DIRECTORY, LOCAL_DIRECTORIES, first_local_directory, ha_path, is_host_directory,
+};
 pub use workload_fault::WorkloadFault;
 
 #[cfg(test)]

@@ -29,6 +29,7 @@ pub(super) fn unreached_job_manager(
     let task_managers = all.iter().filter(|c| c.is_task_manager());
     let faults = task_managers.filter_map(|&task_manager| {
         separate_networks(job_manager.container, task_manager)
+            .or_else(|| name_on_host(job_manager.container, task_manager))
             .or_else(|| unknown_host(job_manager, task_manager, containers))
     });
     faults.collect()
@@ -51,6 +52,20 @@ fn separate_networks(
         network: networks.first()?.clone(),
     };
     Some(ContainerFault::new(kind, called.span))
+}
+
+/// Reports a TaskManager that calls the service of the JobManager from the network of the host.
+fn name_on_host(
+    job_manager: &FlinkContainer,
+    task_manager: ConfiguredContainer<'_>,
+) -> Option<ContainerFault> {
+    let is_checked = task_manager.container.networks.has_names_of_host
+        && !turns_on_ha(|key| task_manager.option(key));
+    let called = written_address(task_manager).filter(|_| is_checked)?;
+    let is_service =
+        called.text == job_manager.name || job_manager.networks.other_names.contains(&called.text);
+    let kind = FaultKind::NameOnHost { name: called.text };
+    is_service.then(|| ContainerFault::new(kind, called.span))
 }
 
 /// Reports an address that is the name of no container.

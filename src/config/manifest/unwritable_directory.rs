@@ -3,8 +3,9 @@
 //! Docker gives a new named volume to root, unless the image has a directory at its place, and creates a
 //! missing directory of the host as root. The images run Flink as the user `flink`.
 
+use super::config_map_file::turns_on_ha;
 use super::configured_container::ConfiguredContainer;
-use super::container_directories::{OPTIONS, local_path, option_place};
+use super::container_directories::{DIRECTORY_OPTIONS, local_path, option_place, path_of_file_uri};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::MountedVolume;
 use crate::config::dockerfile::GivenFile;
@@ -12,6 +13,15 @@ use std::collections::HashSet;
 
 /// Where TaskManagers keep the state of running jobs.
 pub const LOCAL_DIRECTORIES: &str = "state.backend.rocksdb.localdir";
+
+/// Where JobManagers with high availability keep their jobs.
+pub const HA_DIRECTORY: &str = "high-availability.storageDir";
+
+/// The local directory in the value of [`HA_DIRECTORY`], which needs no scheme.
+pub fn ha_path(value: &str) -> Option<String> {
+    let scheme = if value.starts_with('/') { "file:" } else { "" };
+    path_of_file_uri(&format!("{scheme}{value}"))
+}
 
 /// The first directory in the value of [`LOCAL_DIRECTORIES`], if it is absolute.
 pub fn first_local_directory(value: &str) -> Option<String> {
@@ -72,16 +82,17 @@ pub(super) fn unwritable_directory(
         return None;
     }
 
-    let options: &[&str] = if configured.is_job_manager() {
-        &OPTIONS
+    let options = if configured.is_job_manager() {
+        [&[HA_DIRECTORY][..], &DIRECTORY_OPTIONS].concat()
     } else {
-        &[LOCAL_DIRECTORIES]
+        vec![LOCAL_DIRECTORIES]
     };
-    options.iter().find_map(|&option| {
-        let path = if option == LOCAL_DIRECTORIES {
-            first_local_directory(&configured.option(option)?)?
-        } else {
-            local_path(configured, option)?
+    let has_ha = turns_on_ha(|key| configured.option(key));
+    options.into_iter().find_map(|option| {
+        let path = match option {
+            LOCAL_DIRECTORIES => first_local_directory(&configured.option(option)?)?,
+            HA_DIRECTORY => ha_path(&configured.option(option).filter(|_| has_ha)?)?,
+            _ => local_path(configured, option)?,
         };
         let volume = root_volume(container.volume_at(&path)?, other_volumes)?;
         let kind = FaultKind::UnwritableDirectory {

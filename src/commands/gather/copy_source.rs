@@ -1,0 +1,21 @@
+//! What the source of a `COPY` in a Dockerfile stands for.
+
+/// The source of a `COPY` below the context. Docker ignores `/` and `..` at its beginning.
+pub(super) fn path_in_context(source: &str) -> &str {
+    source.trim_start_matches("../").trim_start_matches('/')
+}
+
+/// A path with its `*` replaced by the known names that match: the directory, and the names in it.
+/// Without `*`, the whole path is the name.
+pub(super) fn expanded<'a>(
+    source: &'a str,
+    known_names: &[&'a str],
+) -> Option<(&'a str, Vec<&'a str>)> {
+    let (directory, name) = source.rsplit_once('/').unwrap_or(("", source));
+    let Some((start, end)) = name.split_once('*') else {
+        return Some(("", vec![source]));
+    };
+    let matches = |name: &&str| name.starts_with(start) && name.ends_with(end);
+    let names: Vec<&str> = known_names.iter().copied().filter(matches).collect();
+    (!names.is_empty()).then_some((directory, names))
+}

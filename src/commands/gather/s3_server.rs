@@ -1,0 +1,122 @@
+//! Finds services of a compose file that keep their state on MinIO, but lack an option for it.
+
+use super::containers::{DescribedContainer, read_text};
+use super::files_around::may_be_merged;
+use crate::config::manifest::{
+    ContainerFault, DIRECTORY_OPTIONS, DerivedImage, FaultKind, HA_DIRECTORY, contains_any,
+};
+use crate::config::{Config, Entry};
+use crate::flink::path::Path;
+use crate::io::Bounds;
+
+/// Texts with which a compose file or a Dockerfile can give Hadoop options that fctl does not read.
+const OTHER_SOURCES: [&str; 4] = ["core-site", "hadoop_conf", "extends:", "include:"];
+
+/// Texts with which they can name the server.
+const ENDPOINT_TEXTS: [&str; 3] = ["s3.endpoint", "s3a.endpoint", "aws_endpoint_url"];
+
+/// Texts with which they can turn path-style access on, or give a bucket a host name.
+const PATH_STYLE_TEXTS: [&str; 4] = ["s3.path", "s3a.path", "minio_domain", "extra_hosts"];
+
+/// What the files of a service say, in lower case and without lines of comments.
+struct ServiceTexts {
+    /// The compose file and the Dockerfile.
+    description: String,
+    /// The configuration files that the service gets.
+    configuration: String,
+}
+
+/// Reports a directory on S3 that the JobManager among the containers cannot reach.
+pub(super) fn missing_s3_option(
+    containers: &[&DescribedContainer],
+    config: &Config,
+    bounds: &Bounds,
+) -> Option<ContainerFault> {
+    let mut keys = DIRECTORY_OPTIONS.into_iter().chain([HA_DIRECTORY]);
+    let (entry, bucket) = keys.find_map(|key| {
+        let entry = config.get(key)?;
+        Some((entry, bucket_of(entry)?))
+    })?;
+    let job_manager = containers.iter().find(|c| c.starts_job_manager())?;
+    let texts = ServiceTexts::read(job_manager, bounds)?;
+
+    let endpoint = ENDPOINT_TEXTS[..2].iter().find_map(|key| config.get(key));
+    let (kind, place) = match endpoint {
+        Some(endpoint) => (texts.no_path_style(endpoint, &bucket)?, endpoint.value_span),
+        None => (texts.no_endpoint(entry)?, entry.value_span),
+    };
+    let is_sure = !place.is_empty() && !may_be_merged(&job_manager.path, bounds);
+    is_sure.then(|| ContainerFault::new(kind, place))
+}
+
+/// `None` for another storage, and for a name that is no part of a host name.
+fn bucket_of(entry: &Entry) -> Option<String> {
+    let path = Path::parse(entry.text().trim()).ok()?;
+    let is_s3 = ["s3", "s3a", "s3p"].contains(&path.scheme?.as_str());
+    let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+    path.authority
+        .filter(|bucket| is_s3 && bucket.len() > 2 && bucket.chars().all(is_plain))
+}
+
+impl ServiceTexts {
+    /// `None` if the service can get options from elsewhere.
+    fn read(container: &DescribedContainer, bounds: &Bounds) -> Option<Self> {
+        let derived = container.built_image.as_ref().and_then(DerivedImage::of);
+        let is_known_image =
+            container.has_official_image || derived.is_some_and(DerivedImage::keeps_start_script);
+        let shows_options = container.process.as_ref()?.shows_arguments
+            && !container.variables.hides_properties
+            && container.variables.config_directory.is_none();
+
+        let paths = container.config_files.iter().map(|file| &file.host_path);
+        let configuration = joined_text(paths.filter(|path| bounds.contain(path)));
+        let mut volumes = container.volumes.iter();
+        let has_own_file = !container.config_files.is_empty()
+            || volumes.any(|volume| volume.target.starts_with("/opt/flink/conf"));
+        if !is_known_image || !shows_options || has_own_file && configuration.is_empty() {
+            return None;
+        }
+
+        let description = joined_text([&container.path].into_iter().chain(&container.dockerfile));
+        let has_other_source = contains_any(&description, &OTHER_SOURCES)
+            || contains_any(&configuration, &["hadoop.conf", "hadoopconf"]);
+        (!has_other_source).then_some(Self {
+            description,
+            configuration,
+        })
+    }
+
+    fn no_endpoint(&self, directory: &Entry) -> Option<FaultKind> {
+        let uses_minio = contains_any(&self.description, &["minio/minio", "/minio:", "minioadmin"])
+            || self.configuration.contains("minioadmin");
+        let names_server = contains_any(&self.description, &ENDPOINT_TEXTS)
+            || self.configuration.contains("endpoint");
+        (uses_minio && !names_server).then(|| FaultKind::NoS3Endpoint {
+            option: directory.key.clone(),
+        })
+    }
+
+    fn no_path_style(&self, endpoint: &Entry, bucket: &str) -> Option<FaultKind> {
+        let address = endpoint.text();
+        let server = address
+            .rsplit("://")
+            .next()?
+            .split([':', '/'])
+            .next()?
+            .trim();
+        let host = format!("{bucket}.{server}");
+
+        let is_service = server.contains("minio") && !server.contains(['.', '$']);
+        let is_reached = contains_any(&self.description, &PATH_STYLE_TEXTS)
+            || self.description.contains(&host)
+            || self.configuration.contains("style");
+        (is_service && !is_reached).then_some(FaultKind::NoPathStyle { host })
+    }
+}
+
+fn joined_text<'a>(paths: impl Iterator<Item = &'a std::path::PathBuf>) -> String {
+    let texts: Vec<String> = paths.filter_map(|path| read_text(path)).collect();
+    let lines = texts.iter().flat_map(|text| text.lines());
+    let code = lines.filter(|line| !line.trim_start().starts_with('#'));
+    code.collect::<Vec<_>>().join("\n").to_lowercase()
+}

@@ -1,0 +1,144 @@
+//! Compares the local directories in a configuration with the volumes of the services that get it.
+
+use super::containers::{DescribedContainer, read_text, services_of};
+use super::files_around::{is_created_by_docker, may_be_merged};
+use crate::config::dockerfile::GivenFile;
+use crate::config::manifest::{
+    ContainerFault, DIRECTORY_OPTIONS, FaultKind, HA_DIRECTORY, LOCAL_DIRECTORIES, Role,
+    contains_any, first_local_directory, ha_path, is_host_directory, path_of_file_uri, turns_on_ha,
+};
+use crate::config::{Config, Entry};
+use crate::io::Bounds;
+
+/// A directory in the file system of a container, with the option that names it.
+struct LocalDirectory<'a> {
+    entry: &'a Entry,
+    path: String,
+}
+
+impl<'a> LocalDirectory<'a> {
+    /// `None` also for an option from another file, where it is reported.
+    fn of(config: &'a Config, key: &str, path_of: fn(&str) -> Option<String>) -> Option<Self> {
+        let entry = config
+            .get(key)
+            .filter(|entry| !entry.value_span.is_empty())?;
+        let path = path_of(entry.text().trim())?;
+        Some(Self { entry, path })
+    }
+
+    /// The deepest of the volumes that contain the directory.
+    fn volume<'b>(&self, volumes: &'b [GivenFile]) -> Option<&'b GivenFile> {
+        let containing = volumes.iter().filter(|volume| {
+            let rest = self.path.strip_prefix(&volume.target);
+            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        });
+        containing.max_by_key(|volume| volume.target.len())
+    }
+
+    /// Equal for two containers that see the same files. `None` for the container's own disk.
+    fn place_in(&self, container: &DescribedContainer) -> Option<String> {
+        let volume = self.volume(&container.volumes)?;
+        let source = volume.source.trim_start_matches("./").trim_end_matches('/');
+        Some(format!("{source}{}", &self.path[volume.target.len()..]))
+    }
+}
+
+fn state_directories(config: &Config) -> impl Iterator<Item = LocalDirectory<'_>> {
+    let keys = DIRECTORY_OPTIONS.into_iter();
+    keys.filter_map(|key| LocalDirectory::of(config, key, path_of_file_uri))
+}
+
+impl DescribedContainer {
+    pub(super) fn starts_job_manager(&self) -> bool {
+        self.role.is_some_and(|role| role != Role::TaskManager)
+    }
+
+    fn starts_task_manager(&self) -> bool {
+        self.role == Some(Role::TaskManager)
+    }
+}
+
+/// The directories on volumes that Docker creates for root: the first of the JobManager, and the one for
+/// the state of running jobs.
+pub(super) fn unwritable_directories(
+    containers: &[&DescribedContainer],
+    config: &Config,
+    bounds: &Bounds,
+) -> Vec<ContainerFault> {
+    let fault_of = |directory: LocalDirectory<'_>, uses_it: fn(&DescribedContainer) -> bool| {
+        let mut users = containers.iter().filter(|container| uses_it(container));
+        users.find_map(|container| directory_for_root(container, &directory, bounds))
+    };
+
+    let has_ha = turns_on_ha(|key| config.get(key).map(Entry::text));
+    let for_ha = LocalDirectory::of(config, HA_DIRECTORY, ha_path).filter(|_| has_ha);
+    let mut directories = for_ha.into_iter().chain(state_directories(config));
+    let of_job_manager = directories
+        .find_map(|directory| fault_of(directory, DescribedContainer::starts_job_manager));
+
+    let local = LocalDirectory::of(config, LOCAL_DIRECTORIES, first_local_directory);
+    let of_task_manager =
+        local.and_then(|directory| fault_of(directory, DescribedContainer::starts_task_manager));
+    of_job_manager.into_iter().chain(of_task_manager).collect()
+}
+
+fn directory_for_root(
+    container: &DescribedContainer,
+    directory: &LocalDirectory<'_>,
+    bounds: &Bounds,
+) -> Option<ContainerFault> {
+    let volume = directory.volume(&container.volumes)?;
+    let is_host_directory = is_host_directory(&volume.source);
+    let is_for_root = container.root_volumes.contains(volume)
+        && (!is_host_directory || is_created_by_docker(&container.path, &volume.source, bounds));
+
+    let kind = FaultKind::UnwritableDirectory {
+        option: directory.entry.key.clone(),
+        mount_path: volume.target.clone(),
+        volume: volume.source.clone(),
+        is_host_directory,
+    };
+    is_for_root.then(|| ContainerFault::new(kind, directory.entry.value_span))
+}
+
+/// Reports the first directory that the JobManager has on a volume, and a TaskManager of the same compose
+/// file elsewhere. `readers` get the configuration.
+pub(super) fn unshared_directory(
+    readers: &[&DescribedContainer],
+    config: &Config,
+    bounds: &Bounds,
+) -> Option<ContainerFault> {
+    let job_manager = readers.iter().find(|reader| reader.starts_job_manager())?;
+    state_directories(config).next()?;
+    let services = services_of(&job_manager.path, bounds);
+    if services.iter().filter(|c| c.starts_job_manager()).count() != 1 {
+        return None;
+    }
+
+    // HA007 checks the disks of the known processes that read the file.
+    let is_known_reader = |service: &DescribedContainer| {
+        let mut known = readers.iter().filter(|reader| reader.process.is_some());
+        job_manager.process.is_some() && known.any(|reader| reader.service == service.service)
+    };
+    let fault = state_directories(config).find_map(|directory| {
+        let own_place = directory
+            .place_in(job_manager)
+            .filter(|place| !place.contains('$'))?;
+        let mut task_managers = services.iter().filter(|c| c.starts_task_manager());
+        let other = task_managers.find(|other| match directory.place_in(other) {
+            Some(place) => place != own_place && !place.contains('$'),
+            None => !is_known_reader(other),
+        })?;
+
+        let kind = FaultKind::UnsharedDirectory {
+            option: directory.entry.key.clone(),
+            path: directory.path,
+            other_container: other.service.clone(),
+        };
+        Some(ContainerFault::new(kind, directory.entry.value_span))
+    })?;
+
+    let text = read_text(&job_manager.path)?;
+    let hides_volumes = contains_any(&text, &["volumes_from", "extends:", "driver_opts"]);
+    (!hides_volumes && !may_be_merged(&job_manager.path, bounds)).then_some(fault)
+}
