@@ -116,18 +116,19 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             service,
             section,
             name,
-        } => {
-            let kind = section.trim_end_matches('s');
-            (
-                format!(
-                    "{service} uses the {kind} {name}, which does not exist: Docker Compose refuses the file"
-                ),
-                if *section == "services" {
-                    format!("add the service {name}, or remove its name here")
-                } else {
-                    format!("add {name} below `{section}:` at the end of the file")
-                },
-            )
-        }
+        } => undefined_message_and_help(service, section, name),
     }
+}
+
+fn undefined_message_and_help(service: &str, section: &str, name: &str) -> (String, String) {
+    let kind = section.trim_end_matches('s');
+    let message = format!(
+        "{service} uses the {kind} {name}, which does not exist: Docker Compose refuses the file"
+    );
+    let help = if section == "services" {
+        format!("add the service {name}, or remove its name here")
+    } else {
+        format!("add {name} below `{section}:` at the end of the file")
+    };
+    (message, help)
 }

@@ -13,7 +13,6 @@ use super::service_directories::unwritable_directories;
 use crate::config::manifest::{
     ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageVersion, Manifest, Refusal,
 };
-use crate::config::source::Span;
 use crate::flink::Version;
 use crate::io::{Bounds, ConfigFile};
 use std::cell::LazyCell;
@@ -65,28 +64,12 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         | FaultKind::NoJobJar
         | FaultKind::NamelessJobManager { .. }
         | FaultKind::UnknownService { .. } => !*is_merged,
-        FaultKind::UnreadVariable {
-            option, others: 0, ..
-        }
-        | FaultKind::OptionAsVariable {
-            option, others: 0, ..
-        } => path
+        _ => path
             .as_deref()
-            .is_none_or(|path| !repeats_file(text.file, path, option, fault.place)),
-        _ => true,
+            .is_none_or(|path| !repeats_file(text.file, path, fault)),
     };
 
-    for inner in &mut manifest.inner {
-        complete_built_processes(text.file, inner);
-        add_storage_faults(text.file, inner);
-        let mut entries = inner.config.entries.iter();
-        if inner.service().is_some()
-            && entries.any(|entry| entry.text().contains("://"))
-            && *is_merged
-        {
-            forget_plugins(inner);
-        }
-    }
+    complete_services(text.file, manifest, || *is_merged);
     add_replaced_scripts(text.file, manifest);
     manifest.inner.retain_mut(|inner| {
         let had_faults = !inner.started.faults.is_empty();
@@ -98,11 +81,35 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
     });
 }
 
-/// True if a service gets a file in which an option has the value of the variable at `place`. `path` is the
+/// Adds what the files around a compose file say about its services.
+fn complete_services(file: &ConfigFile, manifest: &mut Manifest, is_merged: impl Fn() -> bool) {
+    for inner in &mut manifest.inner {
+        complete_built_processes(file, inner);
+        add_storage_faults(file, inner);
+
+        let mut entries = inner.config.entries.iter();
+        let has_uri = entries.any(|entry| entry.text().contains("://"));
+        if inner.service().is_some() && has_uri && is_merged() {
+            forget_plugins(inner);
+        }
+    }
+}
+
+/// True if a service gets a file in which an option has the value of an unread variable. `path` is the
 /// real path of the compose file.
-fn repeats_file(file: &ConfigFile, path: &Path, option: &str, place: Span) -> bool {
+fn repeats_file(file: &ConfigFile, path: &Path, fault: &ContainerFault) -> bool {
+    let (FaultKind::UnreadVariable {
+        option, others: 0, ..
+    }
+    | FaultKind::OptionAsVariable {
+        option, others: 0, ..
+    }) = &fault.kind
+    else {
+        return false;
+    };
+
     let text = read_text(path).unwrap_or_default();
-    let written = text.get(place.start..place.end).unwrap_or("");
+    let written = text.get(fault.place.start..fault.place.end).unwrap_or("");
     let value = written
         .rsplit('=')
         .next()
