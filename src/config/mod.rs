@@ -20,6 +20,8 @@ pub mod merge_conflict;
 pub mod migrate;
 pub mod secrets;
 pub mod source;
+mod span;
+mod traced_text;
 pub mod value;
 pub mod yaml;
 mod yarn_site;

@@ -1,32 +1,8 @@
 //! The text of a file, with the lines and columns of its parts.
 
+pub use super::span::Span;
+use super::traced_text::TracedText;
 use std::sync::Arc;
-
-/// A half-open range of bytes in a [`Source`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, PartialOrd, Ord, Hash)]
-pub struct Span {
-    /// First byte.
-    pub start: usize,
-    /// The byte after the last one.
-    pub end: usize,
-}
-
-impl Span {
-    /// The span from `start` to `end`.
-    pub const fn new(start: usize, end: usize) -> Self {
-        Self { start, end }
-    }
-
-    /// The number of bytes.
-    pub const fn len(self) -> usize {
-        self.end.saturating_sub(self.start)
-    }
-
-    /// True if it has no bytes.
-    pub const fn is_empty(self) -> bool {
-        self.start >= self.end
-    }
-}
 
 /// A place as people read it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,6 +37,37 @@ pub struct Text {
     line_starts: Vec<usize>,
     /// The files of a joined text. Empty for the text of one file.
     joined_files: Vec<JoinedFile>,
+    /// `None` unless the text was made from templates.
+    rendering: Option<Arc<Rendering>>,
+}
+
+/// A text that was made from the templates and values of a chart.
+#[derive(Debug)]
+pub struct Rendering {
+    /// Its origins are places in `files`.
+    pub text: TracedText,
+    /// The files of the chart as a joined text.
+    pub files: Source,
+    /// The places of the default values that other files replace.
+    pub replaced: Vec<Span>,
+}
+
+impl Rendering {
+    /// Where a part of the text was written, or else where it begins.
+    fn origin(&self, span: Span) -> Option<Span> {
+        // Indentation and punctuation from `toYaml` belong to what follows them.
+        let following = Span::new(span.start, self.text.as_str().len());
+        let first = self.text.origins(span).next();
+        let first = first.or_else(|| self.text.origins(following).next())?;
+
+        // `key: {{ .Values.a }}` ends in another file, so its line is taken.
+        let last = self.text.origins(span).last().unwrap_or(first);
+        let line_end = self.files.line_at(first.start).end.max(first.start);
+        let is_in_line = (first.start..=line_end).contains(&last.end);
+        let end = if is_in_line { last.end } else { line_end };
+        let [start, end] = [first.start, end].map(|at| floor_boundary(&self.files.text, at));
+        Some(Span::new(start, end))
+    }
 }
 
 /// A file in a joined text.
@@ -81,6 +88,19 @@ impl Source {
             text,
             line_starts,
             joined_files: Vec::new(),
+            rendering: None,
+        }))
+    }
+
+    /// What a chart renders. Positions are those in its files, and `name` is one of the templates.
+    pub fn rendered(name: impl Into<String>, rendering: Arc<Rendering>) -> Self {
+        let text = rendering.text.as_str().to_owned();
+        Self(Arc::new(Text {
+            name: name.into(),
+            line_starts: line_spans(&text).map(|span| span.start).collect(),
+            text,
+            joined_files: Vec::new(),
+            rendering: Some(rendering),
         }))
     }
 
@@ -103,6 +123,7 @@ impl Source {
             text,
             line_starts,
             joined_files,
+            rendering: None,
         }))
     }
 }
@@ -110,6 +131,10 @@ impl Source {
 impl Text {
     /// The line and column of a byte offset. An offset after the end counts as the end.
     pub fn position(&self, offset: usize) -> Position {
+        if let Some((files, origin)) = self.origin(Span::new(offset, offset)) {
+            return files.position(origin.start);
+        }
+
         let at = floor_boundary(&self.text, offset);
         let line = self
             .line_starts
@@ -133,6 +158,10 @@ impl Text {
 
     /// `line 9`, or `common/values.yaml, line 9` for a joined text.
     pub fn line_text(&self, offset: usize) -> String {
+        if let Some((files, origin)) = self.origin(Span::new(offset, offset)) {
+            return files.line_text(origin.start);
+        }
+
         let line = self.position(offset).line;
         match self.joined_file(offset) {
             Some((_, file)) => format!("{}, line {line}", file.name),
@@ -149,8 +178,49 @@ impl Text {
             .map(|(start, next)| Span::new(start, next.saturating_sub(1)))
     }
 
-    /// For a place in a joined text, the index of the file and the place in it.
+    /// The line with a byte offset, without its end.
+    pub fn line_at(&self, offset: usize) -> Span {
+        let count = self.line_starts.partition_point(|&start| start <= offset);
+        let start = self.line_starts[..count].last().copied().unwrap_or(0);
+        let length = line_spans(&self.text[start..]).next().map_or(0, Span::len);
+        Span::new(start, start + length)
+    }
+
+    /// True if the text was made from templates.
+    pub const fn is_rendered(&self) -> bool {
+        self.rendering.is_some()
+    }
+
+    /// True if a part of a rendered text has a default value that another file replaces.
+    pub fn has_replaced_value(&self, span: Span) -> bool {
+        self.rendering.as_ref().is_some_and(|rendering| {
+            rendering.text.origins(span).any(|origin| {
+                let mut replaced = rendering.replaced.iter();
+                replaced.any(|value| (value.start..value.end).contains(&origin.start))
+            })
+        })
+    }
+
+    /// For a rendered text, the joined files and the place in them.
+    fn origin(&self, span: Span) -> Option<(&Source, Span)> {
+        let rendering = self.rendering.as_ref()?;
+        Some((&rendering.files, rendering.origin(span)?))
+    }
+
+    /// For a joined or rendered text, the index of the file whose name it has.
+    pub fn own_file_index(&self) -> usize {
+        let rendering = self.rendering.as_ref();
+        let files = rendering.map_or(&self.joined_files, |found| &found.files.joined_files);
+        let index = files.iter().position(|file| file.name == self.name);
+        index.unwrap_or(0)
+    }
+
+    /// For a place in a joined or rendered text, the index of the file and the place in it.
     pub fn place_in_file(&self, span: Span) -> Option<(usize, Span)> {
+        if let Some((files, origin)) = self.origin(span) {
+            return files.place_in_file(origin);
+        }
+
         let (index, file) = self.joined_file(span.start)?;
         let end = span.end.saturating_sub(file.start);
         Some((index, Span::new(span.start - file.start, end)))

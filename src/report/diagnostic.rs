@@ -155,8 +155,9 @@ impl Diagnostic {
         let sites = self.related.iter_mut().map(|label| &mut label.site);
         for site in sites.chain([&mut self.site]) {
             let place = site.span().and_then(|span| joined.place_in_file(span));
-            if let (FindingLocation::File { file, span }, Some((index, own_span))) = (site, place) {
-                (*file, *span) = (first_file + index, Some(own_span));
+            if let FindingLocation::File { file, span } = site {
+                *file = first_file + place.map_or(joined.own_file_index(), |(index, _)| index);
+                *span = place.map(|(_, own_span)| own_span);
             }
         }
     }

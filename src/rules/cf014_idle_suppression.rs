@@ -58,7 +58,7 @@ fn check(subject: &Subject<'_>, ran: RuleFilter<'_>, found: &mut Vec<Diagnostic>
 }
 
 /// True if a comment of this file ignores the finding.
-fn is_ignored(comments: &IgnoreComments, file: FileId, finding: &Diagnostic) -> bool {
+pub fn is_ignored(comments: &IgnoreComments, file: FileId, finding: &Diagnostic) -> bool {
     let location = finding.site.in_file();
     let Some((_, span)) = location.filter(|(own_file, _)| *own_file == file) else {
         return false;

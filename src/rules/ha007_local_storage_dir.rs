@@ -27,8 +27,8 @@ outlive the pod. Files on the pod's own disk or in an `emptyDir` do not. The sam
 manifests and of compose files. Each pod of a StatefulSet has its own volume from `volumeClaimTemplates`. A `hostPath` counts
 as shared if the pods are bound to one node, or if it leads to the files of a laptop (Docker Desktop, minikube).
 
-Without high availability, only the checkpoints count, and only in a FlinkDeployment, for containers, or if `workers`
-lists several hosts. The rule is silent with `--deployment local` and with `--assume-shared` (NFS).
+Without high availability, only the checkpoints count, and only in a FlinkDeployment, for containers, in a chart without a
+volume there, or if `workers` lists several hosts. The rule is silent with `--deployment local` and with `--assume-shared` (NFS).
 
 ## Why it matters
 The pointers in ZooKeeper name files that exist on one host only. After a failover, the new leader does not find them
@@ -98,13 +98,19 @@ impl LocalReason {
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let has_ha = subject.settings.ha.mode.value.is_active();
     let is_shared = subject.target.assume_shared || subject.target.deployment == Deployment::Local;
-    if is_shared || !has_ha && !is_spread(subject) {
+    let is_only_in_chart = !has_ha && !is_spread(subject);
+    let shows_chart_volumes = subject.target.started.chart_mount_paths.is_some();
+    if is_shared || is_only_in_chart && !shows_chart_volumes {
         return;
     }
     // One finding is enough. When the first directory is fixed, the next run reports the second.
     let Some((entry, name, reason)) = find_local_directory(subject, has_ha) else {
         return;
     };
+
+    if is_only_in_chart && !chart_lacks_volume(subject, entry) {
+        return;
+    }
 
     let host_count = subject.master_hosts().len();
     let is_compose_file = subject.target.object.is_none();
@@ -163,7 +169,7 @@ fn may_have_volume(subject: &Subject<'_>) -> bool {
     is_for_containers && !shows_volumes
 }
 
-/// True for the values of a chart that cannot mount a volume at the directory of an option.
+/// True for a chart that cannot mount a shared volume at the directory of an option.
 fn chart_lacks_volume(subject: &Subject<'_>, entry: &Entry) -> bool {
     let mount_paths = subject.target.started.chart_mount_paths.as_ref();
     let (Some(mount_paths), Ok(directory)) = (mount_paths, Path::parse(&entry.text())) else {

@@ -244,6 +244,7 @@ mod zk030_job_restarts;
 mod zk031_locked_rest_api;
 mod zookeeper_client;
 
+pub use cf014_idle_suppression::is_ignored;
 pub use cluster_rule::{ClusterRule, Evidence, Relevance, Topic};
 pub use cost::cost_rank;
 pub use effects::{MergeContext, merge_effects};

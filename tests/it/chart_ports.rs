@@ -63,6 +63,11 @@ spec:
     # more ports
 "#;
 
+const HELPERS: &str = r#"{{ define "heron.name" }}{{ .Release.Name }}-{{ .Chart.Name }}{{ end }}
+{{ define "heron.labels" }}app: heron{{ end }}
+{{ define "heron.selector" }}app: heron{{ end }}
+"#;
+
 /// The severities of a rule's findings after `from` was replaced in each template.
 fn of_chart(rule: &str, from: &str, to: &str) -> String {
     let pods = |role: &str, port: &str| PODS.replace("ROLE", role).replace("PORT", port);
@@ -75,8 +80,9 @@ fn of_chart(rule: &str, from: &str, to: &str) -> String {
     .map(|template| template.replace(from, to));
 
     let files = [
-        ("heron/Chart.yaml", "name: heron\n"),
+        ("heron/Chart.yaml", "name: heron\nappVersion: 1.20.1\n"),
         ("heron/values.yaml", "port: 6123\n"),
+        ("heron/templates/_helpers.tpl", HELPERS),
         ("heron/templates/config.yaml", &config_map),
         ("heron/templates/jobmanager.yaml", &job_manager),
         ("heron/templates/taskmanager.yaml", &task_manager),
@@ -86,27 +92,19 @@ fn of_chart(rule: &str, from: &str, to: &str) -> String {
 }
 
 const OPTIONS: &str = "# more options";
-const INSERTED: &str = "{{- toYaml .Values.more | nindent 4 }}";
 
 #[test]
 fn the_service_of_a_chart_needs_the_ports_of_its_config_map() {
-    let maybe_ha = "{{- if eq 1 2 }}\n    high-availability: zookeeper\n    {{- end }}";
-    let port_argument = "- jobmanager\n            - -Dblob.server.port=6124";
+    let with_ha = "{{- if eq 1 1 }}\n    high-availability: zookeeper\n    {{- end }}";
     for (from, to, expected) in [
         (OPTIONS, "", "warning"),
         (OPTIONS, "blob.server.port: 6124", "warning"),
         ("- port: {{ .Values.port }}", "- port: 8081", "error"),
-        (OPTIONS, "blob.server.port: {{ add 1 2 }}", ""),
-        (OPTIONS, INSERTED, ""),
-        (OPTIONS, maybe_ha, ""),
-        ("# more ports", INSERTED, ""),
-        ("# more ports", "- port: {{ add 1 2 }}", ""),
-        ("# more arguments", "- {{ .Values.argument }}", ""),
-        ("- jobmanager", port_argument, ""),
+        (OPTIONS, "blob.server.port: {{ add 6120 3 }}", ""),
+        (OPTIONS, "blob.server.port: {{ .Values.unset }}", ""),
+        (OPTIONS, with_ha, ""),
         ("type: ClusterIP", "clusterIP: None", ""),
-        ("type: ClusterIP", "clusterIP: {{ .Values.address }}", ""),
         ("address: {{ include", "address: {{ other", ""),
-        ("include \"heron.name\" .", "$name", ""),
         ("\"flink:", "\"{{ .Values.image }}:", ""),
     ] {
         assert_eq!(of_chart("MA018", from, to), expected, "{to}");
@@ -118,10 +116,8 @@ fn a_probe_of_a_chart_needs_the_port_of_the_task_manager() {
     for (from, to, expected) in [
         (OPTIONS, "", "error"),
         (OPTIONS, "taskmanager.rpc.port: 6122", ""),
-        (OPTIONS, "taskmanager.rpc.port: {{ add 1 2 }}", ""),
-        (OPTIONS, "taskmanager.data.port: {{ add 1 2 }}", ""),
-        (OPTIONS, INSERTED, ""),
-        ("# more arguments", "- {{ .Values.argument }}", ""),
+        (OPTIONS, "taskmanager.rpc.port: {{ add 6120 2 }}", ""),
+        (OPTIONS, "taskmanager.rpc.port: {{ .Values.unset }}", ""),
         (
             "            name: {{ include",
             "            name: {{ other",

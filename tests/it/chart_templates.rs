@@ -1,4 +1,4 @@
-//! What fctl checks in the template of a chart without running Helm.
+//! What fctl checks in a template that it cannot render, because it needs a library chart.
 
 use crate::circumstances::{findings_of, severities};
 use crate::given_files::repository;
@@ -16,7 +16,7 @@ const MAP: &str = "otter/templates/map.yaml";
 const SIZE: &str = "jobmanager.memory.process.size: {{ .Values.memory }}";
 
 fn template(options: &str) -> String {
-    let head = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Release.Name }}-otter\n";
+    let head = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ include \"library.name\" . }}-otter\n";
     let lines = options.replace('\n', "\n    ");
     format!(
         "{head}data:\n  flink-conf.yaml: |\n    {lines}\n  other.yaml: |\n    rest.port: none\n"

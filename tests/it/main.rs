@@ -9,6 +9,7 @@ mod catalogue;
 mod changes;
 mod chart_objects;
 mod chart_ports;
+mod chart_rendering;
 mod chart_templates;
 mod circumstances;
 mod clean;

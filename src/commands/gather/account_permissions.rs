@@ -26,16 +26,25 @@ const OTHER_EXTENSIONS: [&str; 11] = [
 
 /// Where the files of a project are.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Scope {
+pub(super) enum ProjectScope {
     /// In this directory and below it.
     Tree(PathBuf),
     /// Only in this directory.
     Directory(PathBuf),
 }
 
+impl ProjectScope {
+    pub(super) fn files(&self) -> ProjectFiles {
+        match self {
+            Self::Tree(top) => ProjectFiles::below(top),
+            Self::Directory(directory) => ProjectFiles::directly_in(directory),
+        }
+    }
+}
+
 /// Tells each configuration what the service account of its JobManager may do.
 pub(super) fn add_permissions(text: &FileText<'_>, configs: &mut LoadedConfigs) {
-    static KNOWN: Cache<Scope, Option<AccessRules>> = Cache::new();
+    static KNOWN: Cache<ProjectScope, Option<AccessRules>> = Cache::new();
 
     for loaded in configs.iter_mut().flatten() {
         let target = &mut loaded.target;
@@ -61,7 +70,7 @@ pub(super) fn add_permissions(text: &FileText<'_>, configs: &mut LoadedConfigs) 
     }
 }
 
-fn scope_of(path: &Path, bounds: &Bounds) -> Option<Scope> {
+pub(super) fn scope_of(path: &Path, bounds: &Bounds) -> Option<ProjectScope> {
     let real_path = bounds.real_path(path)?;
     let levels = real_path.ancestors().skip(1);
     let levels: Vec<&Path> = levels
@@ -74,17 +83,14 @@ fn scope_of(path: &Path, bounds: &Bounds) -> Option<Scope> {
         Some(top) => levels[top.min(MOST_LEVELS)],
         None if bounds.is_search() => levels.last()?,
         // The directories around it can belong to anything.
-        None => return Some(Scope::Directory(levels.first()?.to_path_buf())),
+        None => return Some(ProjectScope::Directory(levels.first()?.to_path_buf())),
     };
-    Some(Scope::Tree(top.to_owned()))
+    Some(ProjectScope::Tree(top.to_owned()))
 }
 
 /// `None` if the project is too large, or if one of its files cannot be read.
-fn read_rules(scope: &Scope) -> Option<AccessRules> {
-    let project = match scope {
-        Scope::Tree(top) => ProjectFiles::below(top),
-        Scope::Directory(directory) => ProjectFiles::directly_in(directory),
-    };
+fn read_rules(scope: &ProjectScope) -> Option<AccessRules> {
+    let project = scope.files();
     if !project.is_complete {
         return None;
     }

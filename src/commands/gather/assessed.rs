@@ -57,6 +57,8 @@ pub(crate) struct LoadOptions {
     pub(crate) named: bool,
     /// True if compose files and Dockerfiles around a file say how Flink gets it.
     pub(crate) uses_readers: bool,
+    /// True if the templates of a chart are rendered with its default values.
+    pub(crate) renders_charts: bool,
 }
 
 /// Sets the entries of `-D`.

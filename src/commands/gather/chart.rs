@@ -161,18 +161,6 @@ pub(super) fn known_template_options(text: &FileText<'_>, content: &str) -> Opti
     Some(inner)
 }
 
-/// Adds the ports that the Services and probes of a chart lack for the `flink-conf.yaml` in a template.
-pub(super) fn add_port_faults(text: &FileText<'_>, content: &str, manifest: &mut Manifest) {
-    if manifest::has_templated_file(content)
-        && let Some((templates, values)) = find_chart(text)
-        && let Some(texts) = read_template_texts(&templates, &text.file.bounds)
-    {
-        let document = documents(&values).find_map(|(_, document)| document.ok());
-        let root = document.as_ref().and_then(Document::root);
-        manifest::add_port_faults(manifest, content, &texts, root);
-    }
-}
-
 /// Adds the objects of a template that are known from the default values of its chart.
 pub(super) fn add_template_objects(text: &FileText<'_>, content: &str, manifest: &mut Manifest) {
     if manifest::has_templated_object(content)

@@ -2,9 +2,9 @@
 //! chart. kubectl, Helm and Docker Compose decide how its bytes are decoded.
 
 use super::assessed::LoadOptions;
-use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
 use super::{account_permissions, chart, compose_checks, files_around, kustomize, related_files};
+use super::{embedded, rendered_chart};
 use crate::cli::shared::TargetArgs;
 use crate::config::decode::{self, Encoding};
 use crate::config::manifest::{self, EmbeddedConfig, Form, Manifest, OperatorDefaults};
@@ -28,6 +28,12 @@ pub(super) fn read(
     args: &TargetArgs,
     options: LoadOptions,
 ) -> Result<Option<LoadedConfigs>, Error> {
+    if let Some((mut configs, operator_defaults)) = rendered_chart::load(text, args, options) {
+        describe_operator(text, operator_defaults, &mut configs);
+        account_permissions::add_permissions(text, &mut configs);
+        return Ok(Some(configs));
+    }
+
     let encoding = Encoding::of(text.bytes);
     let content = decoded_text(text.bytes);
     let is_object = manifest::is_object(&content);
@@ -87,9 +93,6 @@ fn load(
     {
         manifest.add_known_options(inner);
     }
-    if options.uses_readers {
-        chart::add_port_faults(text, &content, &mut manifest);
-    }
 
     let chart = chart::LocalChart::beside_values(text, &manifest);
     if let Some(chart) = &chart {
@@ -103,6 +106,7 @@ fn load(
     if let Some(chart) = &chart {
         chart::find_unread_values(chart, &mut configs);
     }
+    rendered_chart::remove_rendered_values(text, options, &mut configs);
     if is_object && kustomize::is_patch(text) {
         for loaded in configs.iter_mut().flatten() {
             loaded.target.completeness = Completeness::Part;

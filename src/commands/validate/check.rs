@@ -4,6 +4,7 @@ use super::baseline::Baseline;
 use super::guessed_version::guessed_version;
 use super::known_findings::KnownFindings;
 use super::overview::ConfigTexts;
+use super::rendered;
 use super::repeated::{PartOfFile, merge_repeated};
 use super::stats::{AvailableFixes, FindingStats};
 use crate::cli::Validate;
@@ -230,6 +231,8 @@ pub(super) fn load_configs(
         deployment: run.args.deployment,
         assume_shared: run.args.assume_shared,
         uses_readers: true,
+        // Edits are made in each file alone.
+        renders_charts: !run.args.fix && !run.args.diff && file.text_override.is_none(),
         ..LoadOptions::default()
     };
     let args = &run.args;
@@ -335,7 +338,9 @@ impl CheckedConfig {
                 }
             }
         }
+        // Each template of a rendered chart counts as one file.
         let merged_files = loaded.joined_files.iter();
+        let merged_files = merged_files.filter(|_| !loaded.source.is_rendered());
         let names = merged_files.map(|file| file.source.name.clone());
 
         ConfigResult {
@@ -484,12 +489,16 @@ pub(crate) fn findings(
         fixable: loaded.offsets_match && loaded.source.name != "<stdin>",
     };
     let mut findings = rules::run(&subject, selection);
+    if loaded.source.is_rendered() {
+        rendered::remove_uncertain(&loaded.source, &mut findings);
+    }
     if !loaded.joined_files.is_empty() {
         files.truncate(file);
         files.extend(loaded.joined_files.iter().cloned());
         for finding in &mut findings {
             finding.move_into_files(&loaded.source, file);
         }
+        rendered::remove_ignored(files, &mut findings);
     }
     findings
 }

@@ -15,6 +15,7 @@ mod next;
 mod overview;
 mod parallel;
 mod releases;
+mod rendered;
 mod repeated;
 mod same_findings;
 mod stats;

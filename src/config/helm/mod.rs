@@ -5,7 +5,8 @@
 
 pub mod chart;
 pub mod chart_pods;
-pub mod chart_sketch;
 pub mod helmfile;
+pub mod other_values;
+pub mod render;
 pub mod template_lines;
 pub mod template_outline;

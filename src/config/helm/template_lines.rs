@@ -44,9 +44,7 @@ pub fn template_lines<'a>(text: &'a str, values: Option<Part<'_>>) -> Vec<Templa
         let is_off = was_on == Some(false) && control_count == 0;
         if !is_only_control && !is_off {
             let is_known = was_on == Some(true) && control_count == 0;
-            let rendered = is_known
-                .then(|| render_with(written, values, |_| None))
-                .flatten();
+            let rendered = is_known.then(|| render_line(written, values)).flatten();
             lines.push(TemplateLine {
                 start,
                 written,
@@ -156,13 +154,8 @@ fn look_up<'a>(expression: &str, values: Option<Part<'a>>) -> Option<Part<'a>> {
     values.filter(|_| is_path && !is_sensitive(path))?.at(&keys)
 }
 
-/// What Helm makes of a line. `unknown_text` gets each action whose text is not known, without its
-/// braces, and can return a text for it.
-pub fn render_with(
-    written: &str,
-    values: Option<Part<'_>>,
-    mut unknown_text: impl FnMut(&str) -> Option<String>,
-) -> Option<String> {
+/// What Helm makes of a line. `None` if that is not known.
+fn render_line(written: &str, values: Option<Part<'_>>) -> Option<String> {
     let (_, actions) = read_line(written);
     let mut rendered = String::new();
     let mut rest = written;
@@ -174,7 +167,7 @@ pub fn render_with(
         }
         rendered.push_str(before);
         let action = inner_text(action);
-        rendered.push_str(&action_text(action, values).or_else(|| unknown_text(action))?);
+        rendered.push_str(&action_text(action, values)?);
         rest = after;
     }
     Some(rendered + rest)

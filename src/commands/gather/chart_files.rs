@@ -1,0 +1,133 @@
+//! Reads the files that Helm needs to render a chart.
+
+use super::account_permissions::scope_of;
+use super::containers::read_text;
+use super::files_around::is_yaml;
+use super::project_files::ProjectFiles;
+use crate::config::Source;
+use crate::config::helm::template_lines::MOST_TEMPLATE_BYTES;
+use crate::io::Bounds;
+use std::path::Path;
+
+/// A larger chart is not rendered.
+const MOST_FILES: usize = 300;
+const MOST_BYTES: usize = 2_000_000;
+
+/// The files that a template can insert with `.Files`. Others, such as `.env`, are never read.
+const INSERTED_EXTENSIONS: [&str; 7] =
+    [".yaml", ".yml", ".properties", ".xml", ".sh", ".sql", ".py"];
+
+/// A file with its path in the chart: `templates/service.yaml`.
+pub(super) type ChartFile = (String, Source);
+
+/// `None` for a chart that is not about Flink, is too large, or cannot be read.
+pub(super) fn read_chart_files(chart: &Path, bounds: &Bounds) -> Option<Vec<ChartFile>> {
+    let read = |path: &str| Some((path.to_owned(), read_source(&chart.join(path), bounds)?));
+    let mut files = vec![read("Chart.yaml")?];
+
+    let top = chart.join(".");
+    let listing = ProjectFiles::below(&top);
+    if !listing.is_complete || listing.files.len() > MOST_FILES || has_linked_template(chart) {
+        return None;
+    }
+    let paths = listing.files.iter();
+    let paths = paths.filter_map(|path| path.strip_prefix(&top).ok()?.to_str());
+    let paths = paths.map(|path| path.replace('\\', "/"));
+    let (needed, others): (Vec<String>, Vec<String>) =
+        paths.partition(|path| path.starts_with("templates/") || path == "values.yaml");
+    for path in &needed {
+        files.push(read(path)?);
+    }
+
+    let mentions = |word: &str| files.iter().any(|(_, file)| file.text.contains(word));
+    if !["flink", "Flink", "jobmanager"].into_iter().any(mentions) {
+        return None;
+    }
+    if mentions(".Files") {
+        let is_own = |path: &&String| {
+            let has_extension = INSERTED_EXTENSIONS.iter().any(|end| path.ends_with(end));
+            has_extension && !path.starts_with("charts/") && *path != "Chart.yaml"
+        };
+        files.extend(others.iter().filter(is_own).filter_map(|path| read(path)));
+    }
+    files.extend(read_outer_values(chart, bounds)?);
+
+    let total_bytes: usize = files.iter().map(|(_, file)| file.text.len()).sum();
+    (total_bytes <= MOST_BYTES).then_some(files)
+}
+
+/// fctl follows no links, so it would miss the objects of such a template.
+fn has_linked_template(chart: &Path) -> bool {
+    let entries = std::fs::read_dir(chart.join("templates")).into_iter();
+    entries
+        .flatten()
+        .flatten()
+        .any(|entry| entry.path().is_symlink())
+}
+
+/// The values of the chart around a subchart, if there are any. `None` if fctl cannot know which
+/// values the subchart gets.
+fn read_outer_values(chart: &Path, bounds: &Bounds) -> Option<Vec<ChartFile>> {
+    let real_path = chart.join(".").canonicalize().ok()?;
+    let is_chart = |level: usize| {
+        let directory = real_path.ancestors().nth(level);
+        directory.is_some_and(|directory| directory.join("Chart.yaml").exists())
+    };
+    if !is_chart(2) {
+        return Some(Vec::new());
+    }
+
+    let outer = chart.ancestors().nth(2)?;
+    let description = read_source(&outer.join("Chart.yaml"), bounds)?;
+    if is_chart(4) || description.text.contains("alias:") {
+        return None;
+    }
+    let path = outer.join("values.yaml");
+    if !path.exists() {
+        return Some(Vec::new());
+    }
+    let values = read_source(&path, bounds)?;
+    Some(vec![("../../values.yaml".to_owned(), values)])
+}
+
+/// The files of the project that can replace the default values of a chart. `None` if the project
+/// has a helmfile, whose releases fctl checks with their own values.
+pub(super) fn read_other_values(chart: &Path, bounds: &Bounds) -> Option<Vec<Source>> {
+    let description = chart.join("Chart.yaml");
+    let real_path = bounds.real_path(&description)?;
+    let real_chart = real_path.parent()?;
+    let mut paths = scope_of(&description, bounds)?.files().files;
+    paths.extend(ProjectFiles::below(real_chart).files);
+    paths.sort();
+    paths.dedup();
+
+    let mut sources = Vec::new();
+    for path in &paths {
+        let name = path.file_name()?.to_string_lossy();
+        if name.starts_with("helmfile") || path.parent()?.ends_with("helmfile.d") {
+            return None;
+        }
+
+        // The values beside another chart are for that one.
+        let is_of_chart = if path.parent() == Some(real_chart) {
+            ["Chart.yaml", "values.yaml"].contains(&&*name)
+        } else {
+            path.with_file_name("Chart.yaml").exists()
+        };
+        let is_inside = path
+            .strip_prefix(real_chart)
+            .is_ok_and(|inner| !inner.starts_with("templates") && !inner.starts_with("charts"));
+        let may_have_values =
+            is_inside || name.contains("values") || path.parent()?.ends_with("values");
+        if is_yaml(path) && may_have_values && !is_of_chart && sources.len() < MOST_FILES {
+            sources.extend(read_source(path, bounds));
+        }
+    }
+    Some(sources)
+}
+
+fn read_source(path: &Path, bounds: &Bounds) -> Option<Source> {
+    let text = bounds.contain(path).then(|| read_text(path))??;
+    let name = path.display().to_string();
+    (text.len() <= MOST_TEMPLATE_BYTES).then(|| Source::new(name, text))
+}

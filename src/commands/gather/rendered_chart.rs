@@ -1,0 +1,261 @@
+//! Loads the configurations that a chart gives with its default values. Each template gets those that
+//! it prints.
+
+use super::assessed::{LoadOptions, LoadedConfig};
+use super::chart_files::{ChartFile, read_chart_files, read_other_values};
+use super::embedded;
+use super::file_text::{FileText, LoadedConfigs};
+use super::related_files::Cache;
+use crate::cli::shared::TargetArgs;
+use crate::config::helm::other_values::OtherValues;
+use crate::config::helm::render::{ChartFiles, RenderedTemplate};
+use crate::config::manifest::{self, EmbeddedConfig, Manifest, ObjectIndex, OperatorDefaults};
+use crate::config::source::Rendering;
+use crate::config::{Config, Entry, Load, Origin, Source, Span};
+use crate::flink::target::{Completeness, FileName};
+use crate::io::Bounds;
+use crate::report::File;
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// A chart that fctl could render, and that configures or starts Flink.
+struct FlinkChart {
+    files: Vec<ChartFile>,
+    /// The same files for the report. They also hide the values that become secrets.
+    report_files: Vec<File>,
+    rendering: Arc<Rendering>,
+    templates: Vec<RenderedTemplate>,
+    /// Where each configuration begins in the rendered text.
+    config_starts: Vec<usize>,
+    /// The places at which users can add lines.
+    gaps: Vec<usize>,
+    /// True if the project has other values for the chart, or defaults for the operator.
+    has_other_options: bool,
+    /// The lines of `values.yaml` that become options.
+    used_lines: HashSet<usize>,
+}
+
+/// The configurations that a template prints. `None` for another file, and for a template that is not
+/// rendered or prints nothing.
+pub(super) fn load(
+    text: &FileText<'_>,
+    args: &TargetArgs,
+    options: LoadOptions,
+) -> Option<(LoadedConfigs, OperatorDefaults)> {
+    let path = text.path.as_deref().filter(|_| options.renders_charts)?;
+    let mut levels = path.ancestors();
+    let directory = levels
+        .find(|level| level.ends_with("templates"))?
+        .parent()?;
+    let cached = FlinkChart::cached(directory, &text.file.bounds);
+    let chart = Option::as_ref(&cached)?;
+    let mut templates = chart.templates.iter();
+    let template = templates.find(|t| Path::new(&chart.files[t.file].1.name) == path)?;
+
+    let is_own = |start: usize| (template.output.start..template.output.end).contains(&start);
+    if !chart.config_starts.iter().any(|start| is_own(*start)) {
+        // The user expects an answer about a named file.
+        let nothing = (Vec::new(), OperatorDefaults::Known);
+        return text.file.by_walk.then_some(nothing);
+    }
+
+    let name = chart.files[template.file].1.name.as_str();
+    let source = Source::rendered(name, chart.rendering.clone());
+    let (mut manifest, operator_defaults) = search(&source.text);
+    let whole_file = embedded::report_file(&source, &manifest);
+    manifest.inner.retain(|inner| is_own(config_start(inner)));
+    for inner in &mut manifest.inner {
+        inner.exact = false;
+        chart.mark_options_of_plain_files(&source, inner);
+    }
+
+    let mut configs = embedded::assess(&source, manifest, text.file, args, options);
+    for loaded in configs.iter_mut().flatten() {
+        loaded.around = Some(whole_file.clone());
+        loaded.joined_files.clone_from(&chart.report_files);
+        if chart.has_other_options || chart.has_gap(loaded, template.output) {
+            loaded.target.completeness = Completeness::Part;
+        }
+    }
+    Some((configs, operator_defaults))
+}
+
+/// Removes the configurations of a `values.yaml` that a search checks with the templates.
+pub(super) fn remove_rendered_values(
+    text: &FileText<'_>,
+    options: LoadOptions,
+    configs: &mut LoadedConfigs,
+) {
+    let is_searched = options.renders_charts && text.file.by_walk;
+    let path = text.path.as_deref();
+    let path = path.filter(|path| is_searched && path.ends_with("values.yaml"));
+    let Some(directory) = path.and_then(Path::parent) else {
+        return;
+    };
+    let cached = FlinkChart::cached(directory, &text.file.bounds);
+    let Some(chart) = Option::as_ref(&cached) else {
+        return;
+    };
+
+    let is_rendered = |loaded: &LoadedConfig| {
+        let mut places = loaded.config.entries.iter().filter_map(option_place);
+        places.any(|place| {
+            let line = loaded.source.position(place.start).line;
+            chart.used_lines.contains(&line)
+        })
+    };
+    configs.retain(|config| !config.as_ref().is_ok_and(is_rendered));
+}
+
+impl FlinkChart {
+    fn cached(directory: &Path, bounds: &Bounds) -> Arc<Option<Self>> {
+        static KNOWN: Cache<(PathBuf, bool), Option<FlinkChart>> = Cache::new();
+        let key = (directory.to_owned(), bounds.is_search());
+        KNOWN.get(key, || Self::read(directory, bounds))
+    }
+
+    fn read(directory: &Path, bounds: &Bounds) -> Option<Self> {
+        let files = read_chart_files(directory, bounds)?;
+        let sources: Vec<Source> = files.iter().map(|(_, file)| file.clone()).collect();
+        let joined = Source::joined("", &sources);
+        let paths = files.iter().map(|(path, _)| path.as_str());
+        let chart_files = ChartFiles {
+            joined: &joined,
+            files: paths.zip(joined.joined_spans()).collect(),
+        };
+
+        let rendered = chart_files.render()?;
+        let (manifest, _) = search(rendered.text.as_str());
+        if manifest.inner.is_empty() {
+            return None;
+        }
+
+        let values_index = files.iter().position(|(path, _)| path == "values.yaml");
+        let values_place = values_index.map_or_else(Span::default, |i| chart_files.files[i].1);
+        let mut other_values = OtherValues::default();
+        for other in read_other_values(directory, bounds)? {
+            other_values.add(&joined.text, values_place, &other.text);
+        }
+        // A chart that installs the operator can give it options for all FlinkDeployments.
+        let configures_operator = joined.slice(values_place).contains("defaultConfiguration");
+
+        let rendering = Arc::new(Rendering {
+            text: rendered.text,
+            files: joined,
+            replaced: other_values.replaced,
+        });
+        let source = Source::rendered("", rendering.clone());
+        let places = entries(&manifest).filter_map(option_place);
+        let in_values = places.filter(|place| {
+            let file = source.place_in_file(*place);
+            file.is_some_and(|(index, _)| Some(index) == values_index)
+        });
+        let used_lines = in_values.map(|place| source.position(place.start).line);
+
+        Some(Self {
+            report_files: report_files(&sources, &rendering, &manifest),
+            used_lines: used_lines.collect(),
+            config_starts: manifest.inner.iter().map(config_start).collect(),
+            has_other_options: other_values.exist || configures_operator,
+            templates: rendered.templates,
+            gaps: rendered.gaps,
+            rendering,
+            files,
+        })
+    }
+
+    /// A `flink-conf.yaml` that a template inserts with `.Files` is also checked alone.
+    fn mark_options_of_plain_files(&self, source: &Source, inner: &mut EmbeddedConfig) {
+        for config in std::iter::once(&mut inner.config).chain(&mut inner.newer_config) {
+            for entry in &mut config.entries {
+                let place = source.place_in_file(entry.key_span);
+                let path = place.map_or("", |(index, _)| self.files[index].0.as_str());
+                if !path.starts_with("templates/") && FileName::of(path) != FileName::Other {
+                    entry.origin = Origin::OtherFile;
+                }
+            }
+        }
+    }
+
+    /// True if an empty value stands among the options, so that users can add more.
+    fn has_gap(&self, loaded: &LoadedConfig, template_output: Span) -> bool {
+        let text = loaded.source.text.as_str();
+        let entries = loaded.config.entries.iter();
+        let options = entries.filter(|entry| option_place(entry).is_some());
+        let start = options.clone().map(|entry| entry.key_span.start).min();
+        let end = options.map(|entry| entry.value_span.end).max();
+
+        let before = start.and_then(|start| text.get(..start));
+        let start = before.map_or(template_output.start, |before| before.trim_end().len());
+        let after = end.and_then(|end| Some(text.get(end..)?.split_once('\n')?.1));
+        let end = after.map_or(template_output.end, |a| text.len() - a.trim_start().len());
+        self.gaps.iter().any(|gap| (start..=end).contains(gap))
+    }
+}
+
+/// The configurations in all objects of a chart.
+fn search(rendered: &str) -> (Manifest, OperatorDefaults) {
+    let mut manifest = manifest::find(rendered);
+    manifest.inner.retain(embedded::is_ours);
+    manifest.failures.clear();
+
+    // `helm install --namespace` puts the objects without a namespace into that one.
+    let mut index = ObjectIndex::new(std::iter::empty(), false);
+    index.hide_namespaces();
+    manifest::add_callers(&mut manifest, "", &index);
+    let operator_defaults = manifest::link_related(&mut manifest, "", &index);
+    manifest::add_rendered_pods(&mut manifest, rendered);
+    (manifest, operator_defaults)
+}
+
+/// A place in the object that has the configuration.
+fn config_start(inner: &EmbeddedConfig) -> usize {
+    let name = inner
+        .object
+        .as_ref()
+        .and_then(|object| object.name.as_ref());
+    let name_place = name.map(|name| name.span);
+    let option = || inner.config.entries.iter().find_map(option_place);
+    let fault = || inner.started.faults.first().map(|fault| fault.place);
+    let place = name_place.or_else(option).or_else(fault);
+    place.unwrap_or_default().start
+}
+
+/// The key of an option. `None` for an entry that was made of a field or an argument.
+fn option_place(entry: &Entry) -> Option<Span> {
+    let is_written = entry.origin == Origin::File && entry.key_span != entry.value_span;
+    is_written.then_some(entry.key_span)
+}
+
+fn entries(manifest: &Manifest) -> impl Iterator<Item = &Entry> {
+    let configs = manifest.inner.iter().map(|inner| &inner.config);
+    configs.flat_map(|config| &config.entries)
+}
+
+/// The files of a chart with their own secrets, and with what becomes a secret in `rendered`.
+fn report_files(sources: &[Source], rendering: &Rendering, rendered: &Manifest) -> Vec<File> {
+    let mut secrets: Vec<Vec<Entry>> = vec![Vec::new(); sources.len()];
+    let all_entries = entries(rendered).chain(&rendered.secrets);
+    for entry in all_entries.filter(|entry| entry.secret) {
+        let origins = rendering.text.origins(entry.value_span);
+        for (index, value_span) in origins.filter_map(|at| rendering.files.place_in_file(at)) {
+            secrets[index].push(Entry {
+                value_span,
+                ..entry.clone()
+            });
+        }
+    }
+
+    let files = sources.iter().zip(secrets).map(|(source, mut secrets)| {
+        let own = manifest::find(&source.text);
+        secrets.extend(entries(&own).chain(&own.secrets).cloned());
+        let config = Config {
+            entries: secrets,
+            notes: Vec::new(),
+            load: Load::Ok,
+        };
+        File::new(source, &config)
+    });
+    files.collect()
+}

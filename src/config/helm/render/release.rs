@@ -1,0 +1,338 @@
+//! Renders all templates of a chart with its default values.
+
+use super::interpreter::Interpreter;
+use super::syntax::{BlockKind, Definitions, TemplateNode, Term, parse};
+use super::value::{MOST_NODES, Map, Value, ValueData, ValuesReader};
+use crate::config::source::{Source, Span};
+use crate::config::traced_text::TracedText;
+use crate::config::yaml::document::{documents, documents_in};
+use std::rc::Rc;
+
+/// The name that `helm template` gives a release.
+const RELEASE_NAME: &str = "release-name";
+
+/// The version of the cluster that the templates see.
+const KUBERNETES_VERSION: &str = "v1.33.0";
+
+/// So many other names of the release are tried.
+const MOST_RELEASE_NAMES: usize = 4;
+
+/// The files of a chart, as parts of one text.
+#[derive(Debug)]
+pub struct ChartFiles<'a> {
+    pub joined: &'a Source,
+    /// Each file with its path in the chart. The values of an outer chart are `../../values.yaml`.
+    pub files: Vec<(&'a str, Span)>,
+}
+
+/// What Helm prints for a chart.
+#[derive(Debug, Default)]
+pub struct RenderedChart {
+    /// All objects. The origins are places in the joined files.
+    pub text: TracedText,
+    /// The templates that print something.
+    pub templates: Vec<RenderedTemplate>,
+    /// The places at which an empty value prints nothing. Users can add lines there.
+    pub gaps: Vec<usize>,
+}
+
+#[derive(Debug)]
+pub struct RenderedTemplate {
+    /// Its index in [`ChartFiles::files`].
+    pub file: usize,
+    /// Its objects in the rendered text.
+    pub output: Span,
+}
+
+impl ChartFiles<'_> {
+    /// `None` if a template that can be about Flink cannot be rendered.
+    pub fn render(&self) -> Option<RenderedChart> {
+        let mut chart = ParsedChart::new(self)?;
+        let mut rendered = chart.render(RELEASE_NAME, "default")?;
+        if !starts_flink(rendered.text.as_str()) {
+            chart.turn_on_flink()?;
+            rendered = chart.render(RELEASE_NAME, "default")?;
+        }
+
+        // A chart with a fixed namespace or host name only works under the names that fit them.
+        let text = rendered.text.as_str();
+        let namespace = fixed_namespace(text).unwrap_or("default");
+        let hosts = unknown_hosts(text);
+        let names = hosts.iter().flat_map(|host| {
+            let ends = host.match_indices('-');
+            ends.map(move |(end, _)| (&host[..end], host))
+        });
+        for (name, host) in names.take(MOST_RELEASE_NAMES) {
+            let renamed = chart.render(name, namespace)?;
+            if has_object(renamed.text.as_str(), host) {
+                return Some(renamed);
+            }
+        }
+
+        if namespace == "default" {
+            return Some(rendered);
+        }
+        chart.render(RELEASE_NAME, namespace)
+    }
+
+    fn traced(&self, file: Span) -> TracedText {
+        TracedText::new(self.joined.slice(file), Some(file))
+    }
+
+    /// The content of a YAML file, which is an empty map if the chart lacks the file.
+    fn read_yaml(&self, path: &str) -> Option<Value> {
+        let text = self.joined.text.as_str();
+        let mut reader = ValuesReader {
+            text,
+            nodes_left: MOST_NODES,
+        };
+
+        let mut value = Value::map(Map::new())?;
+        let file = self.files.iter().find(|(known, _)| *known == path);
+        for (_, document) in file.iter().flat_map(|(_, file)| documents_in(text, *file)) {
+            if let Some(root) = document.ok()?.root().filter(|root| root.is_map()) {
+                value = value.overlaid(&reader.read(root, 0)?)?;
+            }
+        }
+        Some(value)
+    }
+}
+
+struct Template<'a> {
+    file: usize,
+    path: &'a str,
+    text: &'a str,
+    /// `None` if it is invalid.
+    nodes: Option<Rc<Vec<TemplateNode>>>,
+}
+
+struct ParsedChart<'a> {
+    name: String,
+    /// `.Chart`
+    description: Value,
+    /// `.Values`
+    values: Value,
+    /// `.Files`
+    other_files: Value,
+    templates: Vec<Template<'a>>,
+    definitions: Definitions,
+}
+
+impl<'a> ParsedChart<'a> {
+    fn new(files: &ChartFiles<'a>) -> Option<Self> {
+        let description = files.read_yaml("Chart.yaml")?;
+        let name = description.field("name")?.printed_text()?;
+        let mut definitions = Definitions::new();
+        let mut templates = Vec::new();
+        let mut other_files = Map::new();
+
+        for (file, &(path, place)) in files.files.iter().enumerate() {
+            if !path.starts_with("templates/") {
+                other_files.insert(path.to_owned(), Value::traced(files.traced(place)));
+                continue;
+            }
+            let nodes = parse(&files.traced(place), &mut definitions).map(Rc::new);
+            definitions.extend(nodes.clone().map(|nodes| (format!("{name}/{path}"), nodes)));
+            if !path.contains("/_") && !path.ends_with(".txt") && !path.contains("/tests/") {
+                let text = files.joined.slice(place);
+                templates.push(Template {
+                    file,
+                    path,
+                    text,
+                    nodes,
+                });
+            }
+        }
+
+        let outer = files.read_yaml("../../values.yaml")?;
+        let global = Value::map_of([("global", outer.field("global")?)])?;
+        let mut values = files.read_yaml("values.yaml")?;
+        if outer.field(&name)?.is_true() {
+            values = values.overlaid(&outer.field(&name)?)?;
+        }
+        if outer.field("global")?.is_true() {
+            values = values.overlaid(&global)?;
+        }
+
+        // A version such as 1.20 is a text here.
+        let written = |key: &str| {
+            let origin = description.field(key)?.origin;
+            let text = origin.map_or("", |origin| files.joined.slice(origin));
+            Some(Value::text(text.trim_matches(['"', '\''])))
+        };
+        Some(Self {
+            description: Value::map_of([
+                ("Name", Value::text(&name)),
+                ("Version", written("version")?),
+                ("AppVersion", written("appVersion")?),
+            ])?,
+            name,
+            values,
+            other_files: Value::map(other_files)?,
+            templates,
+            definitions,
+        })
+    }
+
+    /// Sets the values to true that turn whole templates of Flink on: `{{ if .Values.enabled }}`.
+    fn turn_on_flink(&mut self) -> Option<()> {
+        let templates = self.templates.iter().filter(|t| starts_flink(t.text));
+        for path in templates.filter_map(|template| switch_path(template.nodes.as_ref()?)) {
+            let old = path.iter().try_fold(self.values.clone(), |v, k| v.field(k));
+            if old.is_some_and(|old| matches!(old.data, ValueData::Bool(false))) {
+                let mut keys = path.iter().rev();
+                let on = keys.try_fold(Value::bool(true), |v, k| Value::map_of([(k, v)]))?;
+                self.values = self.values.overlaid(&on)?;
+            }
+        }
+        Some(())
+    }
+
+    fn render(&self, release_name: &str, namespace: &str) -> Option<RenderedChart> {
+        let mut interpreter = Interpreter::new(self.definitions.clone());
+        let mut chart = RenderedChart::default();
+
+        for template in &self.templates {
+            let root = self.root(template, release_name, namespace)?;
+            let nodes = template.nodes.as_ref();
+            let output = nodes.and_then(|nodes| interpreter.render(nodes, &root));
+            let is_yaml = |text: &str| documents(text).all(|(_, document)| document.is_ok());
+            let Some(output) = output.filter(|output| is_yaml(output.text.as_str())) else {
+                if self.can_matter(template) {
+                    return None;
+                }
+                continue;
+            };
+            if output.text.as_str().trim().is_empty() {
+                continue;
+            }
+
+            let start = chart.text.as_str().len();
+            chart.gaps.extend(output.gaps.iter().map(|gap| start + gap));
+            chart.text.append(&output.text, None);
+            let has_line_end = output.text.as_str().ends_with('\n');
+            chart
+                .text
+                .push(if has_line_end { "---\n" } else { "\n---\n" }, None);
+            chart.templates.push(RenderedTemplate {
+                file: template.file,
+                output: Span::new(start, chart.text.as_str().len()),
+            });
+        }
+        Some(chart)
+    }
+
+    /// False if the objects of a template surely do not change what the rules say.
+    fn can_matter(&self, template: &Template<'_>) -> bool {
+        const OTHER_KINDS: [&str; 6] = [
+            "Ingress",
+            "Namespace",
+            "Secret",
+            "ServiceMonitor",
+            "PodMonitor",
+            "PrometheusRule",
+        ];
+        let lines = template.text.lines();
+        let kinds: Vec<&str> = lines
+            .filter_map(|line| line.strip_prefix("kind:"))
+            .collect();
+        let is_other_kind = |kind: &&str| OTHER_KINDS.contains(&kind.trim());
+        if !kinds.is_empty() && kinds.iter().all(is_other_kind) {
+            return false;
+        }
+
+        let text = [&self.name, template.path, template.text].concat();
+        kinds.is_empty() || starts_flink(&text) || text.to_ascii_lowercase().contains("flink")
+    }
+
+    /// The dot of a template.
+    fn root(&self, template: &Template<'_>, release_name: &str, namespace: &str) -> Option<Value> {
+        let release = Value::map_of([
+            ("Name", Value::text(release_name)),
+            ("Namespace", Value::text(namespace)),
+            ("Service", Value::text("Helm")),
+            ("IsInstall", Value::bool(true)),
+            ("IsUpgrade", Value::bool(false)),
+            ("Revision", Value::of(ValueData::Int(1))),
+        ])?;
+        let version = Value::map_of([
+            ("Version", Value::text(KUBERNETES_VERSION)),
+            ("GitVersion", Value::text(KUBERNETES_VERSION)),
+            ("Major", Value::text("1")),
+            ("Minor", Value::text(KUBERNETES_VERSION.split('.').nth(1)?)),
+        ])?;
+        let names = Value::map_of([
+            ("BasePath", Value::text(&format!("{}/templates", self.name))),
+            (
+                "Name",
+                Value::text(&format!("{}/{}", self.name, template.path)),
+            ),
+        ])?;
+
+        Value::map_of([
+            ("Values", self.values.clone()),
+            ("Chart", self.description.clone()),
+            ("Files", self.other_files.clone()),
+            ("Release", release),
+            ("Template", names),
+            ("Capabilities", Value::map_of([("KubeVersion", version)])?),
+        ])
+    }
+}
+
+fn starts_flink(text: &str) -> bool {
+    let text = text.to_ascii_lowercase();
+    let words = ["jobmanager", "taskmanager", "kind: flink"];
+    words.iter().any(|word| text.contains(word))
+}
+
+/// `a` and `b` for a template whose first block is `{{ if .Values.a.b }}`.
+fn switch_path(nodes: &[TemplateNode]) -> Option<&[String]> {
+    let block = nodes.iter().find_map(|node| match node {
+        TemplateNode::Block(block) => Some(block),
+        _ => None,
+    })?;
+    let [command] = &block.pipeline.commands[..] else {
+        return None;
+    };
+    let [Term::Fields(_, fields)] = &command[..] else {
+        return None;
+    };
+
+    let (first, path) = fields.split_first()?;
+    (block.kind == BlockKind::If && first == "Values").then_some(path)
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_ascii_alphanumeric() && !"-.".contains(c))
+}
+
+/// The namespace that an object or the host name of a JobManager has without the release.
+fn fixed_namespace(text: &str) -> Option<&str> {
+    let of_objects = text.lines().filter_map(|l| l.strip_prefix("  namespace: "));
+    let of_objects = of_objects.filter_map(|value| words(value.trim_matches(['"', '\''])).next());
+    let of_hosts = words(text).filter_map(|word| word.split_once("-jobmanager."));
+    let of_hosts = of_hosts.filter_map(|(_, domain)| domain.split('.').next());
+    let mut namespaces = of_objects.chain(of_hosts);
+    namespaces.find(|name| !["", "default", "rpc"].contains(name))
+}
+
+/// Names such as `shop-jobmanager` that belong to no object and do not depend on the release.
+fn unknown_hosts(text: &str) -> Vec<&str> {
+    let names = words(text).filter_map(|word| word.split('.').next());
+    let mut hosts: Vec<&str> = names
+        .filter(|name| name.contains("-jobmanager") && !name.contains(RELEASE_NAME))
+        .collect();
+    hosts.sort_unstable();
+    hosts.dedup();
+    hosts.truncate(MOST_RELEASE_NAMES * 2);
+    hosts.retain(|host| !has_object(text, host));
+    hosts
+}
+
+fn has_object(text: &str, name: &str) -> bool {
+    let mut names = text
+        .lines()
+        .filter_map(|line| line.strip_prefix("  name: "));
+    names.any(|known| known.trim().trim_matches(['"', '\'']) == name)
+}

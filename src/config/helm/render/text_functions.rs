@@ -1,0 +1,115 @@
+//! The functions of Go and Sprig that make a text.
+
+use super::to_yaml::{indented, to_yaml};
+use super::value::{UNKNOWN_VALUE, Value, ValueData};
+use crate::config::source::Span;
+use crate::config::traced_text::TracedText;
+
+/// No template indents further, and `replace` makes no text so many times longer.
+const MOST_GROWTH: usize = 100;
+
+/// `None` for an unknown function, and for arguments that it does not take.
+pub(super) fn call(name: &str, arguments: &[Value]) -> Option<Value> {
+    let traced = match (name, arguments) {
+        ("toYaml", [value]) => to_yaml(value),
+        ("toString", [value]) => TracedText::clone(&*value.printed()?),
+        ("indent" | "nindent", [width, text]) => {
+            let width = width.printed_text()?.parse().ok();
+            let width = width.filter(|width| *width <= MOST_GROWTH)?;
+            let mut out = TracedText::new(if name == "indent" { "" } else { "\n" }, None);
+            out.append(&indented(&*text.printed()?, width), None);
+            out
+        }
+        ("trim", [text]) => {
+            let text = text.printed()?;
+            let end = text.as_str().trim_end().len();
+            text.part(Span::new(end - text.as_str().trim().len(), end))
+        }
+        _ => TracedText::new(&plain_text(name, arguments)?, arguments.last()?.origin),
+    };
+
+    let origin = arguments.last()?.origin;
+    let mut value = Value::traced(traced);
+    value.origin = origin;
+    Some(value)
+}
+
+fn plain_text(name: &str, arguments: &[Value]) -> Option<String> {
+    match (name, arguments) {
+        ("toJson", [value]) => return Some(to_json(value).to_string()),
+        ("printf", [format, rest @ ..]) => return formatted(format.as_str()?, rest),
+        ("quote" | "squote", [value]) if matches!(value.data, ValueData::Nil) => {
+            return Some(String::new());
+        }
+        ("join", [separator, list]) => {
+            let separator = separator.as_str().filter(|s| s.len() <= MOST_GROWTH)?;
+            return Some(printed_texts(list.items()?)?.join(separator));
+        }
+        _ => {}
+    }
+
+    let texts = printed_texts(arguments)?;
+    let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
+    Some(match (name, &texts[..]) {
+        ("quote", [text]) => serde_json::Value::from(*text).to_string(),
+        ("squote", [text]) => format!("'{text}'"),
+        ("print", _) => texts.concat(),
+        ("cat", _) => texts.join(" "),
+        ("lower" | "upper", [UNKNOWN_VALUE]) => UNKNOWN_VALUE.to_owned(),
+        ("lower", [text]) => text.to_lowercase(),
+        ("upper", [text]) => text.to_uppercase(),
+        ("trunc", [length, text]) => text.chars().take(length.parse().ok()?).collect(),
+        ("trimSuffix", [end, text]) => text.strip_suffix(end).unwrap_or(text).to_owned(),
+        ("trimPrefix", [start, text]) => text.strip_prefix(start).unwrap_or(text).to_owned(),
+        ("trimAll", [marks, text]) => text.trim_matches(|c| marks.contains(c)).to_owned(),
+        ("replace", [old, new, text]) if new.len() <= MOST_GROWTH => text.replace(old, new),
+        ("base", [path]) => path.rsplit('/').next()?.to_owned(),
+        _ => return None,
+    })
+}
+
+fn printed_texts(values: &[Value]) -> Option<Vec<String>> {
+    values.iter().map(Value::printed_text).collect()
+}
+
+/// `printf` with the verbs `%s`, `%d`, `%v` and `%q`.
+fn formatted(format: &str, arguments: &[Value]) -> Option<String> {
+    let mut arguments = arguments.iter();
+    let mut chars = format.chars();
+    let mut out = String::new();
+    while let Some(c) = chars.next() {
+        let verb = if c == '%' { chars.next()? } else { '%' };
+        if verb == '%' {
+            out.push(c);
+            continue;
+        }
+
+        let argument = arguments.next()?;
+        let text = argument.printed_text()?;
+        match (verb, &argument.data) {
+            _ if text.is_empty() && argument.origin.is_some() => out.push_str(UNKNOWN_VALUE),
+            // Go prints a complaint such as `%!s(<nil>)`.
+            (_, ValueData::Nil) => out.push_str(UNKNOWN_VALUE),
+            ('s', ValueData::Text(_)) | ('d', ValueData::Int(_)) | ('v', _) => out.push_str(&text),
+            ('q', ValueData::Text(_)) => out.push_str(&serde_json::Value::from(text).to_string()),
+            ('s' | 'd' | 'q', _) => out.push_str(UNKNOWN_VALUE),
+            _ => return None,
+        }
+    }
+    Some(out)
+}
+
+fn to_json(value: &Value) -> serde_json::Value {
+    match &value.data {
+        ValueData::Nil => serde_json::Value::Null,
+        ValueData::Bool(truth) => (*truth).into(),
+        ValueData::Int(number) => (*number).into(),
+        ValueData::Float(number) => serde_json::from_str(&number.to_string()).unwrap_or_default(),
+        ValueData::Text(text) => text.as_str().into(),
+        ValueData::List(items) => items.iter().map(to_json).collect(),
+        ValueData::Map(pairs) => {
+            let pairs = pairs.iter().map(|(key, item)| (key.clone(), to_json(item)));
+            serde_json::Value::Object(pairs.collect())
+        }
+    }
+}
