@@ -19,8 +19,8 @@ Up to version 1.9 of the operator, `last-state` needs high availability, too. HA
 
 ## Why it matters
 The Flink Kubernetes operator refuses the FlinkDeployment. If an older version of it exists, the operator continues with
-that, and the change never takes effect. Options in the operator's default configuration count, too, but fctl does not
-know them.
+that, and the change never takes effect. Options in the operator's default configuration count, too. The rule is
+silent if a recursive search finds a default configuration with such options in another directory.
 
 ## Example
 ```yaml

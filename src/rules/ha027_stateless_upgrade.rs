@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 `spec.job.upgradeMode: stateless`, which is also the default, in a FlinkDeployment whose job makes checkpoints in a
-directory.
+directory. A job with `execution.runtime-mode: BATCH` makes none.
 
 ## Why it matters
 After each change of `spec`, also of the image or of a memory size, the Flink Kubernetes operator cancels the job and
@@ -60,7 +60,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     };
     let checkpointing = &subject.settings.checkpointing;
     let autoscaler = autoscaler(subject);
-    let makes_checkpoints = checkpointing.is_on || autoscaler.is_some();
+    let mode = subject.config.get("execution.runtime-mode");
+    let is_batch = mode.is_some_and(|mode| mode.text().trim().eq_ignore_ascii_case("batch"));
+    let makes_checkpoints = !is_batch && (checkpointing.is_on || autoscaler.is_some());
     if !is_stateless || !makes_checkpoints || subject.set(CHECKPOINTS).is_none() {
         return;
     }

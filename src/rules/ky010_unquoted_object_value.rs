@@ -18,8 +18,10 @@ Values without quotes in `spec.flinkConfiguration` and `spec.flinkProperties` th
 ## Why it matters
 The custom resource definition (CRD) wants a text. `kubectl apply` fails with `must be of type string`.
 
-The Flink Kubernetes operator accepts other values from 1.13 on, so this is only an info there. For a FlinkCluster, it is
-an error. It also is for a variable: each version of Kubernetes refuses the whole object.
+The Flink Kubernetes operator accepts other values from 1.13 on, so this is only an info there. It is a warning if a
+recursive search finds that the project installs an older operator: the highest version in names such as
+`flink-kubernetes-operator-1.8.0` counts. For a FlinkCluster, it is an error. It also is for a variable: each version of
+Kubernetes refuses the whole object.
 
 ## Example
 ```yaml
@@ -46,13 +48,18 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         .object
         .as_ref()
         .map(|object| object.kind.as_str());
-    let (severity, message) = match kind {
-        Some("FlinkCluster") => (
+    let operator = subject.target.started.operator_that_needs_quotes;
+    let of_old_operator = operator.map(|(major, minor)| {
+        format!("this value needs quotes for version {major}.{minor} of the Flink Kubernetes operator, which this project installs: the API server refuses the object")
+    });
+    let (severity, message) = match (kind, &of_old_operator) {
+        (Some("FlinkCluster"), _) => (
             Severity::Error,
             "this value needs quotes: the API server accepts only texts, and refuses the FlinkCluster",
         ),
         // Its CRD has always accepted all values.
-        Some("FlinkBlueGreenDeployment") => return,
+        (Some("FlinkBlueGreenDeployment"), _) => return,
+        (_, Some(message)) => (Severity::Warning, message.as_str()),
         _ => (
             Severity::Info,
             "this value needs quotes up to version 1.12 of the Flink Kubernetes operator: the API server refuses the object",

@@ -25,7 +25,7 @@ that a pod of Flink mounts, unless a script of the project adds the key with `--
 the ConfigMap, or one of the volume's `items`: Kubernetes mounts an empty directory for any other.
 
 An object that lacks several of these is only a part of another one, for example a patch for Kustomize. It is not
-checked.
+checked. Neither is a file that a program of the project names and fills in, if a recursive search finds that program.
 
 ## Why it matters
 The Flink Kubernetes operator refuses the FlinkDeployment, and starts nothing. If an older version of the object exists,

@@ -1,4 +1,4 @@
-//! KY018: a FlinkSessionJob that never starts.
+//! KY018: a job of the Flink Kubernetes operator that never starts.
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{Object, SessionCluster};
@@ -8,10 +8,12 @@ pub(super) static RULE: Rule = Rule {
     id: "KY018",
     name: "refused-session-job",
     severity: Severity::Error,
-    summary: "A FlinkSessionJob never starts: the operator cannot load its jar, or the cluster takes no further jobs",
+    summary: "A job of the operator never starts: its jar cannot be loaded, or the cluster takes no further jobs",
     explain: "\
 ## What it checks
 The `jarURI` of a FlinkSessionJob, which must not begin with `local://`.
+
+The `jarURI` of a FlinkDeployment in native mode must not be a `.py` file, unless `entryClass` or `args` start a Python job.
 
 If the FlinkDeployment that `deploymentName` names is in the same file or directory, it must be a session cluster: without
 `spec.job`. With `mode: standalone`, its TaskManagers must have enough slots for the `parallelism` of the job.
@@ -19,6 +21,8 @@ If the FlinkDeployment that `deploymentName` names is in the same file or direct
 ## Why it matters
 The Flink Kubernetes operator loads the jar of a session job itself, and uploads it to the cluster. It has no file system
 with the name `local`, and does not see the files in the image of the cluster. The job is never submitted.
+
+The JobManager opens the file in `jarURI` as a jar. A Python job needs the class `PythonDriver`, and its file after `-py`.
 
 A FlinkDeployment with `spec.job` runs only this job: the operator refuses session jobs for it. In standalone mode, no
 TaskManager is added for a job: it waits for slots, and fails.
@@ -47,6 +51,9 @@ All. Tested with the classes of operator 1.7, and compared with the source of 1.
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let object = subject.target.object.as_deref();
+    if let Some(deployment) = subject.flink_deployment() {
+        check_python_file(deployment, findings);
+    }
     let Some(job) = object.filter(|object| object.is_session_job()) else {
         return;
     };
@@ -65,6 +72,24 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
     if let Some(cluster) = &job.cluster {
         check_cluster(job, cluster, findings);
+    }
+}
+
+fn check_python_file(deployment: &Object, findings: &mut Findings<'_>) {
+    let is_native = deployment
+        .mode
+        .as_ref()
+        .is_none_or(|mode| mode.text == "native");
+    if let Some(jar) = &deployment.jar_uri
+        && jar.text.trim().ends_with(".py")
+        && is_native
+        && !deployment.starts_python
+    {
+        let message = "the JobManager opens this Python file as a jar: the job never starts";
+        findings
+            .at(Severity::Error, jar.span, message)
+            .key("spec.job.jarURI")
+            .help("name Flink's flink-python jar here, add `entryClass: org.apache.flink.client.python.PythonDriver`, and put `-py` and the path of the file into `args`");
     }
 }
 

@@ -17,9 +17,10 @@ The roles of `spec.serviceAccount` of a FlinkDeployment, and those of `serviceAc
 In native mode, which is the default of a FlinkDeployment, the account needs `list`, `watch` and `create` for pods, and `get`
 for deployments. With Kubernetes high availability, it needs `get`, `watch`, `create` and `update` for ConfigMaps.
 
-The rule only reports an account that the project defines, together with each role that is bound to it. It is silent for the
-account `flink`, which the chart of the operator creates. It is also silent if the project has no binding at all, or if a
-script, a page, a template or a patch mentions one. fctl looks for these files in the whole directory of a recursive search, without
+The rule reports the account `default`, which has no role by itself, and an account that the project defines, together with
+each role that is bound to it. It is silent for the account `flink`, which the chart of the operator creates. It is also silent
+if the project defines the account but no binding at all, or if a script, a page, a template or a patch mentions a
+binding. fctl looks for these files in the whole directory of a recursive search, without
 following links. For a file that you name, it begins two directories above the file's own; outside of a Git repository, it reads
 only the file's directory.
 

@@ -53,6 +53,7 @@ mod migrate;
 mod migrate_files;
 mod mutations;
 mod operator_objects;
+mod operator_projects;
 mod paths;
 mod plain_files;
 mod pod_specs;

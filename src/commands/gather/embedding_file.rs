@@ -3,6 +3,7 @@
 
 use super::assessed::LoadOptions;
 use super::file_text::{FileText, LoadedConfigs};
+use super::operator_files::OperatorFiles;
 use super::{account_permissions, chart, compose_checks, files_around, kustomize, related_files};
 use super::{embedded, rendered_chart};
 use crate::cli::shared::TargetArgs;
@@ -125,10 +126,12 @@ fn load(
 /// Adds what the files around say about the operator that reads the FlinkDeployments of a file.
 fn describe_operator(text: &FileText<'_>, defaults: OperatorDefaults, configs: &mut LoadedConfigs) {
     let bounds = &text.file.bounds;
+    let real_path = LazyCell::new(|| text.path.as_deref().and_then(|path| bounds.real_path(path)));
     let is_old = LazyCell::new(|| {
-        let path = text.path.as_deref().and_then(|path| bounds.real_path(path));
-        path.is_some_and(|path| files_around::has_old_operator(&path, bounds))
+        let path = real_path.as_ref();
+        path.is_some_and(|path| files_around::has_old_operator(path, bounds))
     });
+    let project = LazyCell::new(|| OperatorFiles::around(text));
 
     for target in configs
         .iter_mut()
@@ -138,7 +141,11 @@ fn describe_operator(text: &FileText<'_>, defaults: OperatorDefaults, configs: &
         if !target.object.as_ref().is_some_and(|o| o.is_deployment()) {
             continue;
         }
-        if defaults == OperatorDefaults::Unclear {
+        target.started.operator_that_needs_quotes = project.version_that_needs_quotes();
+        let can_be_completed = real_path
+            .as_ref()
+            .is_some_and(|path| project.can_complete(path));
+        if defaults == OperatorDefaults::Unclear || can_be_completed {
             target.completeness = Completeness::Part;
         }
         target.started.has_old_operator = target.version < Version::V1_15 && *is_old;

@@ -129,7 +129,7 @@ pub(super) fn has_old_operator(path: &Path, bounds: &Bounds) -> bool {
 }
 
 /// The versions in names such as `flink-kubernetes-operator-1.5.0`, which the address of its chart has.
-fn operator_versions(text: &str) -> impl Iterator<Item = (u32, u32)> {
+pub(super) fn operator_versions(text: &str) -> impl Iterator<Item = (u32, u32)> {
     let rests = text.split("flink-kubernetes-operator-").skip(1);
     rests.filter_map(|rest| {
         let mut numbers = rest.split('.').map(|number| number.parse().ok());

@@ -39,6 +39,7 @@ mod locate;
 mod login;
 mod neighbours;
 mod one_sided_file;
+mod operator_files;
 pub(crate) mod operator_start_points;
 mod overlays;
 mod project;

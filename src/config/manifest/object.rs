@@ -68,6 +68,8 @@ pub struct Object {
     pub has_job: bool,
     /// `spec.job.jarURI`.
     pub jar_uri: Option<PlacedText>,
+    /// True if `entryClass` or `args` start a Python job. Flink then does not open the jar.
+    pub starts_python: bool,
     /// `spec.deploymentName` of a FlinkSessionJob.
     pub deployment_name: Option<PlacedText>,
     /// The cluster of a FlinkSessionJob, if it is in the same file or in one around it.
@@ -103,6 +105,20 @@ fn refused_api_version(map: Part<'_>) -> Option<PlacedText> {
     let written = PlacedText::of(map.get("apiVersion")?)?;
     let is_of_operator = written.text.starts_with("flink.apache.org/");
     (is_of_operator && !API_VERSIONS.contains(&written.text.as_str())).then_some(written)
+}
+
+/// The same test as Flink's `PackagedProgramUtils.isPython`.
+fn starts_python(spec: Part<'_>) -> bool {
+    const ARGUMENTS: [&str; 4] = ["-py", "-pym", "--python", "--pyModule"];
+
+    let class = find_field(spec, "job.entryClass").and_then(Part::text);
+    let arguments = find_field(spec, "job.args")
+        .into_iter()
+        .flat_map(Part::items);
+    class.is_some_and(|class| class.starts_with("org.apache.flink.client.python."))
+        || arguments
+            .filter_map(Part::text)
+            .any(|word| ARGUMENTS.contains(&word))
 }
 
 impl Object {
@@ -142,14 +158,12 @@ impl Object {
         let is_of_emr = spec.is_some_and(|spec| spec.get("emrReleaseLabel").is_some());
         let is_apache = KINDS.contains(&kind.as_str());
         let options = spec.filter(|_| is_apache).map(spec_options);
+        let namespace = map.at(&["metadata", "namespace"]).and_then(Part::text);
         Some(Self {
             removed_api: removed_api(api_version).zip(map.get("apiVersion").map(Part::span)),
             refused_api_version: refused_api_version(map),
             name: map.at(&["metadata", "name"]).and_then(PlacedText::of),
-            namespace: map
-                .at(&["metadata", "namespace"])
-                .and_then(Part::text)
-                .map(str::to_owned),
+            namespace: namespace.map(str::to_owned),
             flink_version: text("flinkVersion"),
             image: text("image"),
             mode: text("mode"),
@@ -161,6 +175,7 @@ impl Object {
             containers_without_image: spec.map_or_else(Vec::new, containers_without_image),
             has_job: spec.is_some_and(|spec| find_field(spec, "job").is_some()),
             jar_uri: text("job.jarURI"),
+            starts_python: spec.is_some_and(starts_python),
             deployment_name: text("deploymentName"),
             cluster: None,
             memory: ["jobManager", "taskManager"].map(memory),

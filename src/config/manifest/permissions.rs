@@ -134,12 +134,11 @@ impl AccessRules {
     /// What an account may do, of the permissions that Flink needs. `None` if the files do not
     /// define the account and all of its roles.
     pub fn permissions_of(&self, account: &str) -> Option<Vec<Permission>> {
-        if self.has_unread_grants
-            || self.item_count > MOST_ITEMS
-            || !self.accounts.contains(account)
-            // Such a project has its bindings somewhere else.
-            || self.bindings.is_empty()
-        {
+        // A project with an account and no binding has its bindings somewhere else. Kubernetes
+        // creates the account `default`, without any role.
+        let is_defined =
+            account == "default" || self.accounts.contains(account) && !self.bindings.is_empty();
+        if self.has_unread_grants || self.item_count > MOST_ITEMS || !is_defined {
             return None;
         }
 

@@ -45,6 +45,8 @@ pub struct StartedProcesses {
     /// True if the files around a FlinkDeployment install an operator before 1.7. Only looked up for Flink
     /// versions that later operators refuse.
     pub has_old_operator: bool,
+    /// The version of the operator that the project installs, if it takes only texts as options.
+    pub operator_that_needs_quotes: Option<(u32, u32)>,
     /// True if the code of a job in the same repository turns checkpoints on. Only looked up for containers
     /// of a compose file that have a local directory for them.
     pub has_checkpointing_job: bool,
@@ -55,7 +57,7 @@ pub struct StartedProcesses {
     pub permissions: Option<Vec<Permission>>,
     /// The limits of JobManager and TaskManager in the values of a chart.
     pub chart_limits: [Option<MemoryLimit>; 2],
-    /// For the values of a chart: each path at which its pods can have a volume. `None` if that is
+    /// For the values or a ConfigMap of a chart: each path at which its pods can have a volume. `None` if that is
     /// not known.
     pub chart_mount_paths: Option<Vec<String>>,
 }

@@ -1,0 +1,121 @@
+//! Searches a project for what its files say about the Flink Kubernetes operator and its objects.
+
+use super::account_permissions::{ProjectScope, scope_of};
+use super::containers::read_text;
+use super::file_text::FileText;
+use super::files_around::{is_script, is_yaml, operator_versions};
+use super::related_files::Cache;
+use crate::config::manifest::{contains_any, file_name};
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// In a larger project, the remaining files are not read.
+const MOST_BYTES: usize = 30_000_000;
+
+/// The first version of the operator whose CRD takes options that are no texts.
+const FIRST_WITH_ANY_VALUES: (u32, u32) = (1, 13);
+
+/// Extensions of programs that can read an object, and fill it in.
+const PROGRAMS: [&str; 4] = ["py", "js", "ts", "go"];
+
+/// Ways in which a program or `yq` refers to the `spec` of an object.
+const SPEC_ACCESSES: [&str; 4] = ["[\"spec\"]", "['spec']", ".spec.", ".Spec."];
+
+/// Parts of options that a FlinkDeployment can leave to the operator's default configuration.
+const NEEDED_OPTIONS: [&str; 5] = [
+    "checkpoints.dir",
+    "checkpointing.dir",
+    "savepoints.dir",
+    "savepoint-dir",
+    "memory.process.size",
+];
+
+/// What a project says about the operator.
+#[derive(Default)]
+pub(super) struct OperatorFiles {
+    /// The highest version that a file names.
+    version: Option<(u32, u32)>,
+    /// The directories with a default configuration that has one of the needed options.
+    default_directories: HashSet<PathBuf>,
+    /// The names of the YAML files that a program mentions which works on a `spec`.
+    filled_files: HashSet<String>,
+}
+
+impl OperatorFiles {
+    /// Only a recursive search has a project. For a named file, nothing is known.
+    pub(super) fn around(text: &FileText<'_>) -> Arc<Self> {
+        static KNOWN: Cache<ProjectScope, OperatorFiles> = Cache::new();
+
+        let bounds = &text.file.bounds;
+        let path = text.path.as_deref().filter(|_| bounds.is_search());
+        match path.and_then(|path| scope_of(path, bounds)) {
+            Some(scope) => KNOWN.get(scope.clone(), || Self::read(&scope)),
+            None => Arc::default(),
+        }
+    }
+
+    /// The version of the operator, if it refuses options that are no texts.
+    pub(super) fn version_that_needs_quotes(&self) -> Option<(u32, u32)> {
+        self.version.filter(|found| *found < FIRST_WITH_ANY_VALUES)
+    }
+
+    /// True if a program or a default configuration in another directory can complete the objects
+    /// of a file. A default configuration in the same directory is added to them.
+    pub(super) fn can_complete(&self, real_path: &Path) -> bool {
+        let own = real_path
+            .parent()
+            .and_then(|own| self.default_directories.get(own));
+        let name = real_path.file_name().unwrap_or_default().to_string_lossy();
+        self.default_directories.len() > usize::from(own.is_some())
+            || self.filled_files.contains(&*name)
+    }
+
+    fn read(scope: &ProjectScope) -> Self {
+        let mut found = Self::default();
+        let mut room = MOST_BYTES;
+        for path in scope.files().files {
+            let extension = path.extension().unwrap_or_default();
+            let is_program = is_script(&path) || PROGRAMS.iter().any(|e| extension == *e);
+            let is_setup = is_yaml(&path) || extension == "tf";
+            let text = (is_program || is_setup).then(|| read_text(&path));
+            let text = text.flatten().unwrap_or_default();
+            room = room.saturating_sub(text.len());
+            if room == 0 {
+                // Another file can name a later version.
+                found.version = None;
+                break;
+            }
+
+            found.version = found.version.max(operator_versions(&text).max());
+            if is_setup && has_needed_defaults(&text) {
+                found
+                    .default_directories
+                    .extend(path.parent().map(Path::to_owned));
+            }
+            if is_program && extension != "md" && contains_any(&text, &SPEC_ACCESSES) {
+                found.filled_files.extend(filled_file_names(&text));
+            }
+        }
+        found
+    }
+}
+
+fn has_needed_defaults(text: &str) -> bool {
+    let marks = ["defaultConfiguration", "flink-operator-config"];
+    let is_default = contains_any(text, &marks)
+        || text.contains("kubernetes.operator.") && !text.contains("flinkConfiguration");
+    let mut lines = text.lines().filter(|l| !l.trim_start().starts_with('#'));
+    is_default && lines.any(|line| contains_any(line, &NEEDED_OPTIONS))
+}
+
+/// The YAML files that a program names, without those that it only passes to kubectl.
+fn filled_file_names(text: &str) -> impl Iterator<Item = String> {
+    let lines = text
+        .lines()
+        .filter(|l| l.contains("yq ") || !l.contains("kubectl"));
+    let is_separator = |c: char| !c.is_alphanumeric() && !"._-/".contains(c);
+    let words = lines.flat_map(move |line| line.split(is_separator));
+    let paths = words.filter(|word| is_yaml(Path::new(word)));
+    paths.map(|path| file_name(path).to_owned())
+}
