@@ -1,10 +1,10 @@
 //! Searches a project for what its files say about the Flink Kubernetes operator and its objects.
 
 use super::account_permissions::{ProjectScope, scope_of};
+use super::cache::Cache;
 use super::containers::read_text;
 use super::file_text::FileText;
 use super::files_around::{is_script, is_yaml, operator_versions};
-use super::related_files::Cache;
 use crate::config::manifest::{contains_any, file_name};
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};

@@ -2,10 +2,11 @@
 //! it prints.
 
 use super::assessed::{LoadOptions, LoadedConfig};
+use super::cache::Cache;
 use super::chart_files::{ChartFile, read_chart_files, read_other_values};
 use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
-use super::related_files::Cache;
+use super::workload_checks;
 use crate::cli::shared::TargetArgs;
 use crate::config::helm::other_values::OtherValues;
 use crate::config::helm::render::{ChartFiles, RenderedTemplate};
@@ -65,6 +66,7 @@ pub(super) fn load(
     let (mut manifest, operator_defaults) = search(&source.text);
     let whole_file = embedded::report_file(&source, &manifest);
     manifest.inner.retain(|inner| is_own(config_start(inner)));
+    workload_checks::remove_refuted_faults(text, &mut manifest);
     for inner in &mut manifest.inner {
         inner.exact = false;
         chart.mark_options_of_plain_files(&source, inner);
