@@ -152,13 +152,10 @@ pub(super) fn choose(
     Ok(choice)
 }
 
-/// True if each container mounts the file as `config.yaml`, whatever its name in the ConfigMap is.
+/// True if a container mounts the file as `config.yaml`, whatever its name in the ConfigMap is.
 fn is_renamed(started: &StartedProcesses) -> bool {
-    let mut names = started
-        .processes
-        .iter()
-        .map(|process| process.only_mounted_file());
-    !started.processes.is_empty() && names.all(|name| name == Some("config.yaml"))
+    let mut processes = started.processes.iter();
+    processes.any(|process| process.only_mounted_file() == Some("config.yaml"))
 }
 
 /// How Flink reads options that another program writes into its file.
