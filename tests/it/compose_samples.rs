@@ -41,6 +41,7 @@ fn keys_and_values_that_the_schema_refuses() {
         ("    ports: 8081:8081\n", 1),
         ("    depends_on:\n", 1),
         ("    ports: !reset null\n", 0),
+        ("    volumes: VOLUMES_PLACEHOLDER\n", 0),
         ("    x-note: a\nx-other: {image: kafka}\n", 0),
         ("    type: compose\ntooling: {a: b}\n", 0),
         ("volumes: {quay: {driver: local}, pier: }\n", 0),
@@ -58,7 +59,15 @@ fn a_dockerfile_that_cannot_be_built() {
         ("MA020", "1.20.1\nRUN groupadd -r flink && id", 1),
         ("MA020", "1.20.1\nRUN groupadd -r flink || true", 0),
         ("MA020", "1.20.1\nRUN useradd quay -g flink", 0),
-        ("MA020", "1.20.1\nCOPY --chown=flink:flink a/job.py /", 1),
+        ("MA020", "1.20.1\nCOPY --chown=flink:flink job.py /", 1),
+        ("MA020", "1.20.1\nCOPY generated/job.py /", 0),
+        ("MA020", "1.20.1\nCOPY job.local.py /", 0),
+        ("MA020", "1.20.1\nRUN deluser flink && useradd flink", 0),
+        (
+            "MA015",
+            "1.18\nWORKDIR /a\nRUN cp opt/flink-cep-1.18.0.jar lib",
+            0,
+        ),
         ("MA020", "1.20.1\nCOPY ../compose.yaml /", 0),
         ("MA020", "1.20.1\nCOPY job.jar /", 0),
         ("MA020", "1.20.1\nCOPY local.sql /", 0),
@@ -67,11 +76,18 @@ fn a_dockerfile_that_cannot_be_built() {
         ("MA015", "1.18\nRUN cp opt/flink-cep-*.jar lib", 0),
     ] {
         let dockerfile = format!("FROM flink:{lines}\n");
-        let files = [("Dockerfile", &*dockerfile), (".gitignore", "*.sql\n")];
+        let files = [
+            ("Dockerfile", &*dockerfile),
+            (".gitignore", "*.sql\n*.local.*\n"),
+        ];
         assert_eq!(count(rule, &compose, &files), expected, "{lines}");
     }
 
     assert_eq!(count("MA020", &compose, &[]), 1);
+    assert_eq!(count("MA020", &compose, &[("Containerfile", "")]), 0);
+    let with_argument = cluster("build: {context: ., args: [V]}", "");
+    let dockerfile = ("Dockerfile", "ARG V=1.17.2\nFROM flink:${V}-java17\n");
+    assert_eq!(count("MA020", &with_argument, &[dockerfile]), 0);
     let pulled = cluster("image: flink:1.19-scala_2.11", "");
     assert_eq!(count("MA020", &pulled, &[]), 1);
 }
@@ -184,6 +200,7 @@ fn minio_needs_an_endpoint_and_path_style_access() {
     for (options, end, expected) in [
         ("", store, 1),
         ("", "", 0),
+        ("", "  minio: {image: minio/minio, profiles: [test]}\n", 0),
         (endpoint, store, 1),
         (
             endpoint,

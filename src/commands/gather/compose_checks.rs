@@ -74,7 +74,7 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
     manifest.inner.retain_mut(|inner| {
         let had_faults = !inner.started.faults.is_empty();
         let faults = &mut inner.started.faults;
-        check_builds(text.file, faults);
+        check_builds(text.file, faults, || *is_merged);
         faults.retain(|fault| has_official_base(fault) && is_true(fault));
         // Such a configuration was only made for the faults.
         !(had_faults && inner.started.faults.is_empty() && is_empty(inner))

@@ -6,6 +6,7 @@ use super::files_around::is_never_created;
 use super::readers::find_service;
 use crate::config::manifest::{ContainerFault, FaultKind, Refusal, build_failure};
 use crate::io::{Bounds, ConfigFile};
+use std::path::Path;
 
 /// Endings of files that people write and commit. Jars and archives are often downloaded or built first.
 const WRITTEN_ENDINGS: [&str; 8] = [
@@ -23,7 +24,11 @@ const WRITTEN_ENDINGS: [&str; 8] = [
 const OUTPUT_DIRECTORIES: [&str; 4] = ["build", "dist", "out", "target"];
 
 /// Replaces each unchecked build by the reason why it fails, or removes it. `file` is the compose file.
-pub(super) fn check_builds(file: &ConfigFile, faults: &mut Vec<ContainerFault>) {
+pub(super) fn check_builds(
+    file: &ConfigFile,
+    faults: &mut Vec<ContainerFault>,
+    is_merged: impl Fn() -> bool,
+) {
     for fault in std::mem::take(faults) {
         let FaultKind::UncheckedBuild { service } = &fault.kind else {
             faults.push(fault);
@@ -33,6 +38,14 @@ pub(super) fn check_builds(file: &ConfigFile, faults: &mut Vec<ContainerFault>) 
         let Some(kind) = container.and_then(|container| failure(&container, &file.bounds)) else {
             continue;
         };
+        // Another compose file can name another Dockerfile.
+        if matches!(
+            kind,
+            FaultKind::RefusedFile(Refusal::MissingDockerfile { .. })
+        ) && is_merged()
+        {
+            continue;
+        }
 
         match faults.iter_mut().find(|known| known.kind == kind) {
             Some(known) if known.place == fault.place => {}
@@ -44,29 +57,56 @@ pub(super) fn check_builds(file: &ConfigFile, faults: &mut Vec<ContainerFault>) 
 
 fn failure(container: &DescribedContainer, bounds: &Bounds) -> Option<FaultKind> {
     let refusal = missing_dockerfile(container, bounds).or_else(|| missing_copy(container, bounds));
-    refusal
-        .map(FaultKind::RefusedFile)
-        .or_else(|| build_failure(container.built_image.as_ref()?))
+    let build = container.build.as_ref();
+    let has_unknown_args = build.is_some_and(|build| build.has_unknown_args);
+    refusal.map(FaultKind::RefusedFile).or_else(|| {
+        let image = container.built_image.as_ref()?;
+        // An argument can change the version of the base and the names of jars.
+        build_failure(image).filter(|kind| {
+            !has_unknown_args
+                || matches!(kind, FaultKind::RefusedFile(Refusal::ExistingUser { .. }))
+        })
+    })
 }
 
 /// A missing context is a fault of its own.
 fn missing_dockerfile(container: &DescribedContainer, bounds: &Bounds) -> Option<Refusal> {
     let build = container.build.as_ref()?;
     let context = normalized(&container.path.with_file_name(&build.context));
-    // An empty directory can be a submodule.
-    let has_files = bounds.contain(&context) && context.read_dir().ok()?.next().is_some();
     let is_literal = !build.dockerfile.contains('$') && !build.dockerfile.starts_with('/');
-    if !has_files || !is_literal {
+    if !has_files(&context, bounds) || !is_literal {
         return None;
     }
 
-    // Docker also accepts `dockerfile` for `Dockerfile`.
+    // Docker also accepts `dockerfile` for `Dockerfile`, and Podman accepts `Containerfile`.
     let directory = build.context.trim_end_matches('/');
     let name = build.dockerfile.trim_start_matches("./");
     let path = format!("{directory}/{name}");
     let is_missing = !context.join(name.to_lowercase()).exists()
+        && !context.join("Containerfile").exists()
+        && !may_have_other_dockerfile(&container.path, &path)
         && is_never_created(&container.path, &path, bounds);
     is_missing.then_some(Refusal::MissingDockerfile { path })
+}
+
+/// True if a compose file uses `extends`, or if the path of its Dockerfile exists from the root of the
+/// repository. `--project-directory` and `include` can make paths start there.
+fn may_have_other_dockerfile(compose_file: &Path, dockerfile: &str) -> bool {
+    let mut levels = compose_file.ancestors();
+    let root = levels.find(|level| level.join(".git").exists());
+    let is_in_root = root.is_some_and(|root| {
+        let path = normalized(&root.join(dockerfile));
+        path.starts_with(root) && path.exists()
+    });
+    is_in_root || read_text(compose_file).is_some_and(|text| text.contains("extends:"))
+}
+
+/// An empty directory can be a submodule, and a build can create a missing one.
+fn has_files(directory: &Path, bounds: &Bounds) -> bool {
+    bounds.contain(directory)
+        && directory
+            .read_dir()
+            .is_ok_and(|mut entries| entries.next().is_some())
 }
 
 fn missing_copy(container: &DescribedContainer, bounds: &Bounds) -> Option<Refusal> {
@@ -76,11 +116,15 @@ fn missing_copy(container: &DescribedContainer, bounds: &Bounds) -> Option<Refus
 
     let mut sources = copies.map(|copy| copy.source.as_str());
     let source = sources.find(|source| {
-        let inside = path_in_context(source);
+        let relative = format!("{context}/{}", path_in_context(source));
+        let path = normalized(&container.path.with_file_name(&relative));
         let is_literal = dockerfile.contains(&format!(" {source} "));
         is_literal
             && is_written_file(source)
-            && is_never_created(&container.path, &format!("{context}/{inside}"), bounds)
+            && path
+                .parent()
+                .is_some_and(|parent| has_files(parent, bounds))
+            && is_never_created(&container.path, &relative, bounds)
     })?;
     Some(Refusal::MissingCopy {
         source: source.to_owned(),

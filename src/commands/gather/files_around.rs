@@ -37,7 +37,9 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
 /// `source` is relative to the compose file.
 pub(super) fn is_never_created(path: &Path, source: &str, bounds: &Bounds) -> bool {
     /// Parts of commands that write a file, and the colon behind a target of make.
-    const WRITING_TEXTS: [&str; 8] = ["cp ", "mv ", "ln ", ">", "curl", "wget", "tee ", ":"];
+    const WRITING_TEXTS: [&str; 10] = [
+        "cp ", "mv ", "ln ", ">", "curl", "wget", "tee ", " -o ", "--output", ":",
+    ];
 
     let wanted = normalized(&path.with_file_name(source));
     let mut levels = path.ancestors();
@@ -107,14 +109,43 @@ fn may_be_generated(root: &Path, wanted: &Path, bounds: &Bounds) -> bool {
         return false;
     };
 
-    let is_ignored =
-        levels.any(|level| is_in_reach(&level) && names_file(&level.join(".gitignore")));
+    let hides_file = |level: &Path| {
+        let text = read_text(&level.join(".gitignore")).unwrap_or_default();
+        let below = wanted.strip_prefix(level).unwrap_or(wanted);
+        text.contains(&*name) || text.lines().any(|line| may_ignore(line, below))
+    };
+    let is_ignored = levels.any(|level| is_in_reach(&level) && hides_file(level));
     is_ignored
         || ProjectFiles::below(top).files.iter().any(|path| {
             let other = path.file_name().unwrap_or_default().to_string_lossy();
             let is_terraform = path.extension().is_some_and(|extension| extension == "tf");
             is_template_of(&other, &name) || is_terraform && names_file(path)
         })
+}
+
+/// True if the last name in a line of a `.gitignore` matches a part of a path.
+fn may_ignore(line: &str, path: &Path) -> bool {
+    let line = line.trim().trim_end_matches('/');
+    let pattern = file_name(line.trim_end_matches("/**").trim_end_matches("/*"));
+    let pattern = if line.starts_with("/*") && pattern.is_empty() {
+        "*"
+    } else {
+        pattern
+    };
+    let mut parts = path.iter().map(|part| part.to_string_lossy());
+    !line.starts_with(['#', '!']) && parts.any(|part| matches_pattern(pattern, &part))
+}
+
+/// In the pattern, `*` stands for any text.
+fn matches_pattern(pattern: &str, name: &str) -> bool {
+    let Some((start, others)) = pattern.split_once('*') else {
+        return pattern == name;
+    };
+    let (middle, end) = others.rsplit_once('*').unwrap_or(("", others));
+    let inner = name
+        .strip_prefix(start)
+        .and_then(|rest| rest.strip_suffix(end));
+    inner.is_some_and(|inner| middle.split('*').all(|piece| inner.contains(piece)))
 }
 
 /// True if the scripts and pages around a manifest name versions of the Flink Kubernetes operator, and all

@@ -5,6 +5,7 @@ use super::files_around::may_be_merged;
 use crate::config::manifest::{
     ContainerFault, DIRECTORY_OPTIONS, DerivedImage, FaultKind, HA_DIRECTORY, contains_any,
 };
+use crate::config::yaml::document::{Part, documents};
 use crate::config::{Config, Entry};
 use crate::flink::path::Path;
 use crate::io::Bounds;
@@ -24,6 +25,8 @@ struct ServiceTexts {
     description: String,
     /// The configuration files that the service gets.
     configuration: String,
+    /// True if MinIO only starts with a profile.
+    has_optional_minio: bool,
 }
 
 /// Reports a directory on S3 that the JobManager among the containers cannot reach.
@@ -83,11 +86,14 @@ impl ServiceTexts {
         (!has_other_source).then_some(Self {
             description,
             configuration,
+            has_optional_minio: read_text(&container.path)
+                .is_some_and(|text| has_optional_minio(&text)),
         })
     }
 
     fn no_endpoint(&self, directory: &Entry) -> Option<FaultKind> {
         let uses_minio = contains_any(&self.description, &["minio/minio", "/minio:", "minioadmin"])
+            && !self.has_optional_minio
             || self.configuration.contains("minioadmin");
         let names_server = contains_any(&self.description, &ENDPOINT_TEXTS)
             || self.configuration.contains("endpoint");
@@ -101,6 +107,8 @@ impl ServiceTexts {
         let server = address
             .rsplit("://")
             .next()?
+            .rsplit('@')
+            .next()?
             .split([':', '/'])
             .next()?
             .trim();
@@ -108,10 +116,25 @@ impl ServiceTexts {
 
         let is_service = server.contains("minio") && !server.contains(['.', '$']);
         let is_reached = contains_any(&self.description, &PATH_STYLE_TEXTS)
-            || self.description.contains(&host)
+            || self.description.contains(&format!(".{server}"))
             || self.configuration.contains("style");
         (is_service && !is_reached).then_some(FaultKind::NoPathStyle { host })
     }
+}
+
+/// True if a service with an image of MinIO has `profiles`.
+fn has_optional_minio(compose_text: &str) -> bool {
+    documents(compose_text).any(|(_, document)| {
+        let root = document.as_ref().ok().and_then(|document| document.root());
+        let services = root.and_then(|root| root.get("services"));
+        services
+            .into_iter()
+            .flat_map(Part::pairs)
+            .any(|(_, service)| {
+                let image = service.get("image").and_then(Part::text).unwrap_or("");
+                image.contains("/minio") && service.get("profiles").is_some()
+            })
+    })
 }
 
 fn joined_text<'a>(paths: impl Iterator<Item = &'a std::path::PathBuf>) -> String {

@@ -6,6 +6,7 @@ use super::container_fault::{FaultKind, Refusal};
 use super::image::{ImageVersion, minor_release};
 use super::plugin_jar::absent_copied_jar;
 use super::process::ImageMaker;
+use super::template::contains_any;
 use super::workload::image_maker;
 use crate::config::dockerfile::BuiltImage;
 
@@ -45,7 +46,12 @@ pub(super) fn unpublished_tag(image: &str) -> Option<Refusal> {
 
 /// Reports a command that adds the user or the group `flink`, which the base has.
 fn existing_user(image: &BuiltImage) -> Option<Refusal> {
-    let removes_user = |step: &String| step.contains("userdel") || step.contains("groupdel");
+    /// Programs that can remove or rename a user or a group.
+    const REMOVING_PROGRAMS: [&str; 6] = [
+        "delgroup", "deluser", "groupdel", "groupmod", "userdel", "usermod",
+    ];
+
+    let removes_user = |step: &String| contains_any(step, &REMOVING_PROGRAMS);
     if image.steps.iter().any(removes_user) {
         return None;
     }
@@ -67,6 +73,13 @@ fn existing_user(image: &BuiltImage) -> Option<Refusal> {
     })
 }
 
+/// False if the last `cd` or `WORKDIR` before a step leads to another directory than `/opt/flink`.
+fn runs_in_flink_home(image: &BuiltImage, step: &str) -> bool {
+    let earlier = image.steps.iter().take_while(|other| *other != step);
+    let directory = earlier.filter_map(|other| other.strip_prefix("cd ")).last();
+    directory.is_none_or(|directory| directory.trim_end_matches('/') == "/opt/flink")
+}
+
 /// Reports the first jar that a command takes out of Flink's `opt`, although the base does not have it.
 fn absent_jar(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
     let copies = || image.copies.iter().chain(&image.stage_copies);
@@ -79,7 +92,8 @@ fn absent_jar(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
         let (program, source) = (words.next()?, words.next()?.trim_matches('"'));
         let jar = file_name(source);
         let directory = source.strip_suffix(jar)?;
-        let is_in_opt = ["/opt/flink/opt/", "./opt/", "opt/"].contains(&directory);
+        let is_in_opt = directory == "/opt/flink/opt/"
+            || ["./opt/", "opt/"].contains(&directory) && runs_in_flink_home(image, step);
         let is_literal = jar.ends_with(".jar") && !jar.contains(['*', '?', '{', '(', '[']);
         if !["cp", "mv"].contains(&program) || !is_in_opt || !is_literal {
             return None;

@@ -138,6 +138,8 @@ pub struct ComposeBuild {
     pub dockerfile: String,
     pub target: Option<String>,
     pub args: Vec<(String, String)>,
+    /// True if the value of an argument can come from the environment of Docker Compose.
+    pub has_unknown_args: bool,
 }
 
 /// At most this many services are read for one file.
@@ -459,6 +461,10 @@ fn read_build(build: Part<'_>) -> Option<ComposeBuild> {
         context: host_text(context),
         dockerfile: text("dockerfile").unwrap_or("Dockerfile").to_owned(),
         target: text("target").map(str::to_owned),
+        has_unknown_args: args.as_slice().iter().any(|arg| {
+            arg.value
+                .is_none_or(|value| ["", "null", "~"].contains(&value) || value.contains('$'))
+        }),
         args: args
             .filter_map(|arg| Some((arg.name.to_owned(), with_default_values(arg.value?))))
             .collect(),

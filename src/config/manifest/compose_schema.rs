@@ -165,7 +165,16 @@ fn is_service(part: Part<'_>) -> bool {
 /// False for `!reset null`, which removes the value of another file, and for a placeholder.
 fn is_scalar(part: Part<'_>) -> bool {
     let is_value = |text: &str| !["", "null", "~"].contains(&text) && !text.contains(['$', '{']);
-    part.is_null() || part.text().is_some_and(is_value)
+    part.is_null()
+        || part
+            .text()
+            .is_some_and(|text| is_value(text) && !is_word_in_capitals(text))
+}
+
+/// True for `VOLUMES_PLACEHOLDER`, which a script can replace.
+fn is_word_in_capitals(text: &str) -> bool {
+    let is_allowed = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
+    text.chars().all(is_allowed) && text.contains(|c: char| c.is_ascii_uppercase())
 }
 
 /// False for `{{ ports }}` in a template, and for `!reset {}`.

@@ -1,6 +1,7 @@
 //! What the command of a service in a compose file does, if it is more than a role of the start script.
 
 use super::arguments::Role;
+use super::called_script::file_name;
 use super::template::contains_any;
 use super::workload::words;
 use crate::config::yaml::document::Part;
@@ -16,6 +17,20 @@ const CLIENT_COMMANDS: [&str; 6] = [
     "sql-client.sh",
     "sql-gateway.sh",
     "tail -f",
+];
+
+/// The scripts of Flink's images that start a process or a client.
+const FLINK_SCRIPTS: [&str; 10] = [
+    "docker-entrypoint.sh",
+    "flink-console.sh",
+    "historyserver.sh",
+    "jobmanager.sh",
+    "pyflink-shell.sh",
+    "sql-client.sh",
+    "sql-gateway.sh",
+    "standalone-job.sh",
+    "start-cluster.sh",
+    "taskmanager.sh",
 ];
 
 /// `entrypoint` and `command` as one line.
@@ -46,7 +61,9 @@ pub(super) fn only_uses_volumes(line: &str) -> bool {
     let is_known = started_role(line).is_some() || contains_any(line, &CLIENT_COMMANDS);
     let mut scripts = line.split_whitespace().filter(|word| word.contains(".sh"));
     let is_of_flink = |script: &str| {
-        script.contains("bin/") || script.contains("docker-entrypoint") || !script.contains('/')
+        FLINK_SCRIPTS.contains(&file_name(
+            script.trim_matches(['"', '\'', ';', '&', '(', ')']),
+        ))
     };
     is_known
         && scripts.all(is_of_flink)
