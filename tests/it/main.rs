@@ -7,6 +7,7 @@ mod bad_input;
 mod broken_lines;
 mod catalogue;
 mod changes;
+mod chart_limits;
 mod chart_objects;
 mod chart_ports;
 mod chart_rendering;

@@ -5,6 +5,7 @@ use super::containers::read_text;
 use super::files_around::is_yaml;
 use super::project_files::ProjectFiles;
 use crate::config::Source;
+use crate::config::helm::render::UNKNOWN_VALUE;
 use crate::config::helm::template_lines::MOST_TEMPLATE_BYTES;
 use crate::io::Bounds;
 use std::path::Path;
@@ -27,7 +28,7 @@ pub(super) fn read_chart_files(chart: &Path, bounds: &Bounds) -> Option<Vec<Char
 
     let top = chart.join(".");
     let listing = ProjectFiles::below(&top);
-    if !listing.is_complete || listing.files.len() > MOST_FILES || has_linked_template(chart) {
+    if !listing.is_complete || listing.files.len() > MOST_FILES || has_linked_file(chart) {
         return None;
     }
     let paths = listing.files.iter();
@@ -44,11 +45,9 @@ pub(super) fn read_chart_files(chart: &Path, bounds: &Bounds) -> Option<Vec<Char
         return None;
     }
     if mentions(".Files") {
-        let is_own = |path: &&String| {
-            let has_extension = INSERTED_EXTENSIONS.iter().any(|end| path.ends_with(end));
-            has_extension && !path.starts_with("charts/") && *path != "Chart.yaml"
-        };
-        files.extend(others.iter().filter(is_own).filter_map(|path| read(path)));
+        let is_own = |path: &&String| !path.starts_with("charts/") && *path != "Chart.yaml";
+        let own = others.iter().filter(is_own);
+        files.extend(own.filter_map(|path| read_inserted_file(chart, path, bounds)));
     }
     files.extend(read_outer_values(chart, bounds)?);
 
@@ -56,13 +55,22 @@ pub(super) fn read_chart_files(chart: &Path, bounds: &Bounds) -> Option<Vec<Char
     (total_bytes <= MOST_BYTES).then_some(files)
 }
 
-/// fctl follows no links, so it would miss the objects of such a template.
-fn has_linked_template(chart: &Path) -> bool {
+/// A file that fctl does not read gets an unknown text, so that `.Files.Glob` finds its name.
+fn read_inserted_file(chart: &Path, path: &str, bounds: &Bounds) -> Option<ChartFile> {
+    let full_path = chart.join(path);
+    let source = if INSERTED_EXTENSIONS.iter().any(|end| path.ends_with(end)) {
+        read_source(&full_path, bounds)?
+    } else {
+        Source::new(full_path.display().to_string(), UNKNOWN_VALUE.to_owned())
+    };
+    Some((path.to_owned(), source))
+}
+
+/// fctl follows no links, so it would miss such values, or the objects of such a template.
+fn has_linked_file(chart: &Path) -> bool {
     let entries = std::fs::read_dir(chart.join("templates")).into_iter();
-    entries
-        .flatten()
-        .flatten()
-        .any(|entry| entry.path().is_symlink())
+    let mut templates = entries.flatten().flatten();
+    chart.join("values.yaml").is_symlink() || templates.any(|entry| entry.path().is_symlink())
 }
 
 /// The values of the chart around a subchart, if there are any. `None` if fctl cannot know which

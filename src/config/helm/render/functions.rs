@@ -1,7 +1,7 @@
 //! The functions of Go, Sprig and Helm that need nothing but their arguments.
 
 use super::text_functions;
-use super::value::{Map, UNKNOWN_VALUE, Value, ValueData};
+use super::value::{MOST_WEIGHT, Map, UNKNOWN_VALUE, Value, ValueData};
 use std::cmp::Ordering;
 
 /// Functions whose results no rule depends on.
@@ -40,6 +40,9 @@ fn choice(name: &str, arguments: &[Value]) -> Option<Value> {
         ("default", [_, given]) if given.is_true() => given,
         ("default", [default, ..]) => default,
         ("required", [_, given]) if given.is_blank() => return Some(Value::text(UNKNOWN_VALUE)),
+        ("deepCopy", [given]) if matches!(given.data, ValueData::Map(_)) => {
+            return Value::map(Map::clone(&*given.pairs()?));
+        }
         ("required", [_, given]) | ("deepCopy", [given]) => given,
         ("ternary", [first, _, condition]) if condition.is_true() => first,
         ("ternary", [_, second, _]) => second,
@@ -155,6 +158,9 @@ fn list(name: &str, arguments: &[Value]) -> Option<Value> {
         ("list" | "tuple", _) => arguments.to_vec(),
         ("append", [list, item]) => [list.items()?, std::slice::from_ref(item)].concat(),
         ("concat", _) => {
+            if arguments.iter().map(|list| list.weight).sum::<usize>() > MOST_WEIGHT {
+                return None;
+            }
             let lists: Option<Vec<&[Value]>> = arguments.iter().map(Value::items).collect();
             lists?.concat()
         }
@@ -164,7 +170,8 @@ fn list(name: &str, arguments: &[Value]) -> Option<Value> {
         }
         ("splitList", [separator, text]) => {
             let parts = text.as_str()?.split(separator.as_str()?);
-            parts.map(Value::text).collect()
+            // `Value::list` refuses a list long before it has so many items.
+            parts.take(MOST_WEIGHT / 4).map(Value::text).collect()
         }
         _ => return None,
     };

@@ -5,6 +5,7 @@ use super::syntax::{BlockKind, ControlBlock, Definitions, Pipeline, TemplateNode
 use super::value::{Map, UNKNOWN_VALUE, Value, ValueData};
 use crate::config::source::Span;
 use crate::config::traced_text::TracedText;
+use std::rc::Rc;
 
 /// The work for all templates of a chart, about in bytes that are copied.
 const MOST_WORK: usize = 20_000_000;
@@ -17,6 +18,9 @@ const MOST_LEVELS: usize = 60;
 
 /// Functions that change their first argument.
 const CHANGING_FUNCTIONS: [&str; 3] = ["set", "merge", "mergeOverwrite"];
+
+/// The variable for a result that a template does not use.
+const UNUSED_VARIABLE: &str = "$_";
 
 /// What a template prints.
 #[derive(Default)]
@@ -42,6 +46,8 @@ pub(super) struct Interpreter {
     reads_blank: bool,
     /// True if the current action has included a template with a gap.
     includes_gap: bool,
+    /// True if the current action runs only for its effect.
+    discards_result: bool,
 }
 
 impl Interpreter {
@@ -53,6 +59,7 @@ impl Interpreter {
             level: 0,
             reads_blank: false,
             includes_gap: false,
+            discards_result: false,
         }
     }
 
@@ -61,12 +68,14 @@ impl Interpreter {
         let own_variables = vec![("$".to_owned(), dot.clone())];
         let outer_variables = std::mem::replace(&mut self.variables, own_variables);
         let outer_state = (self.level, self.reads_blank, self.includes_gap);
+        let discards_result = std::mem::take(&mut self.discards_result);
 
         let mut out = Output::default();
         let result = self.run(nodes, dot, &mut out);
 
         self.variables = outer_variables;
         (self.level, self.reads_blank, self.includes_gap) = outer_state;
+        self.discards_result = discards_result;
         result.map(|()| out)
     }
 
@@ -106,7 +115,11 @@ impl Interpreter {
         out: &mut Output,
     ) -> Option<()> {
         (self.reads_blank, self.includes_gap) = (false, false);
+        self.discards_result = pipeline.variables == [UNUSED_VARIABLE];
         let value = self.evaluate(pipeline, dot)?;
+        if std::mem::take(&mut self.discards_result) {
+            return self.assign(UNUSED_VARIABLE, Value::default(), pipeline);
+        }
         if let Some(name) = pipeline.variables.first() {
             return self.assign(name, value, pipeline);
         }
@@ -120,13 +133,19 @@ impl Interpreter {
             out.add_gap();
         }
 
-        let before = out.text.as_str().trim_end_matches(' ');
-        if is_empty && !before.is_empty() && !before.ends_with(['\n', '|']) {
+        if is_empty && self.is_inside_line(out.text.as_str())? {
             out.text.push(UNKNOWN_VALUE, origin);
         } else {
             out.text.append(&printed, origin);
         }
         Some(())
+    }
+
+    /// True if the last line of the output has content and does not open a block of YAML.
+    fn is_inside_line(&mut self, output: &str) -> Option<bool> {
+        let before = output.trim_end_matches(' ');
+        self.spend(output.len() - before.len())?;
+        Some(!before.is_empty() && !before.ends_with(['\n', '|']))
     }
 
     fn assign(&mut self, name: &str, value: Value, pipeline: &Pipeline) -> Option<()> {
@@ -248,20 +267,28 @@ impl Interpreter {
 
     /// Gives a variable the map that a function has changed. Other maps cannot change in fctl.
     fn store(&mut self, function: &str, argument: &Term, result: &Value) -> Option<()> {
+        // Templates usually need the result of a merge, but call `set` for its effect.
+        let needs_effect = function == "set" || self.discards_result;
         match argument {
             Term::Fields(name, fields) if fields.is_empty() && !name.is_empty() => {
-                *self.variable(name)? = result.clone();
+                let variable = self.variable(name)?;
+                if needs_effect && is_alias(variable) {
+                    return None;
+                }
+                *variable = result.clone();
                 Some(())
             }
-            // Templates use the result of a merge, but call `set` for its effect.
-            _ => (function != "set").then_some(()),
+            _ => (!needs_effect).then_some(()),
         }
     }
 
     fn term(&mut self, term: &Term, dot: &Value) -> Option<Value> {
         self.spend(0)?;
         match term {
-            Term::Text(text) => self.spend(text.len()).map(|()| Value::text(text)),
+            Term::Text(text) => {
+                self.spend(text.as_str().len())?;
+                Some(Value::traced(text.clone()))
+            }
             Term::Word(word) => match word.as_str() {
                 "nil" => Some(Value::default()),
                 "true" | "false" => Some(Value::bool(word == "true")),
@@ -320,10 +347,18 @@ impl Interpreter {
     }
 }
 
+/// True if more than the variable and the argument of the current call refer to its map.
+fn is_alias(variable: &Value) -> bool {
+    matches!(&variable.data, ValueData::Map(pairs) if Rc::strong_count(pairs) > 2)
+}
+
 /// `.Files.Get`, `.Files.Glob` and `.Capabilities.APIVersions.Has`.
 fn call_method(receiver: &Value, method: &str, argument: &str) -> Option<Value> {
     match method {
-        "Get" => receiver.pairs()?.get(argument).cloned(),
+        "Get" => {
+            let file = receiver.pairs()?.get(argument).cloned();
+            file.filter(|file| file.as_str() != Some(UNKNOWN_VALUE))
+        }
         "Glob" => {
             let (start, end) = argument.split_once('*').unwrap_or((argument, ""));
             let mut files = Map::clone(&*receiver.pairs()?);

@@ -15,7 +15,11 @@ const RELEASE_NAME: &str = "release-name";
 const KUBERNETES_VERSION: &str = "v1.33.0";
 
 /// So many other names of the release are tried.
-const MOST_RELEASE_NAMES: usize = 4;
+const MOST_RELEASE_NAMES: usize = 6;
+
+/// A chart that prints more is not checked, because the rules would take too long.
+const MOST_OBJECTS: usize = 200;
+const MOST_LINES: usize = 20_000;
 
 /// The files of a chart, as parts of one text.
 #[derive(Debug)]
@@ -59,8 +63,9 @@ impl ChartFiles<'_> {
         let namespace = fixed_namespace(text).unwrap_or("default");
         let hosts = unknown_hosts(text);
         let names = hosts.iter().flat_map(|host| {
-            let ends = host.match_indices('-');
-            ends.map(move |(end, _)| (&host[..end], host))
+            let ends = host.match_indices('-').map(|(end, _)| end);
+            ends.chain([host.len()])
+                .map(move |end| (&host[..end], host))
         });
         for (name, host) in names.take(MOST_RELEASE_NAMES) {
             let renamed = chart.render(name, namespace)?;
@@ -196,6 +201,11 @@ impl<'a> ParsedChart<'a> {
             let root = self.root(template, release_name, namespace)?;
             let nodes = template.nodes.as_ref();
             let output = nodes.and_then(|nodes| interpreter.render(nodes, &root));
+            let printed = output.as_ref().map_or("", |output| output.text.as_str());
+            if is_too_large(chart.text.as_str().lines().chain(printed.lines())) {
+                return None;
+            }
+
             let is_yaml = |text: &str| documents(text).all(|(_, document)| document.is_ok());
             let Some(output) = output.filter(|output| is_yaml(output.text.as_str())) else {
                 if self.can_matter(template) {
@@ -241,6 +251,12 @@ impl<'a> ParsedChart<'a> {
             return false;
         }
 
+        // Flink's pods can use a Service or a ConfigMap of any name.
+        let can_be_used = |kind: &&str| kind.contains("ConfigMap") || kind.trim() == "Service";
+        if kinds.iter().any(can_be_used) {
+            return true;
+        }
+
         let text = [&self.name, template.path, template.text].concat();
         kinds.is_empty() || starts_flink(&text) || text.to_ascii_lowercase().contains("flink")
     }
@@ -278,6 +294,12 @@ impl<'a> ParsedChart<'a> {
             ("Capabilities", Value::map_of([("KubeVersion", version)])?),
         ])
     }
+}
+
+fn is_too_large<'a>(lines: impl Iterator<Item = &'a str> + Clone) -> bool {
+    let count = |start: &str| lines.clone().filter(|l| l.starts_with(start)).count();
+    // An object can have a separator on each side.
+    count("") > MOST_LINES || count("kind:") > MOST_OBJECTS || count("---") > 2 * MOST_OBJECTS
 }
 
 fn starts_flink(text: &str) -> bool {
@@ -321,13 +343,23 @@ fn fixed_namespace(text: &str) -> Option<&str> {
 fn unknown_hosts(text: &str) -> Vec<&str> {
     let names = words(text).filter_map(|word| word.split('.').next());
     let mut hosts: Vec<&str> = names
-        .filter(|name| name.contains("-jobmanager") && !name.contains(RELEASE_NAME))
+        .filter(|name| name.contains("-jobmanager"))
+        .chain(text.lines().filter_map(rpc_host))
+        .filter(|name| !name.contains(RELEASE_NAME))
         .collect();
     hosts.sort_unstable();
     hosts.dedup();
     hosts.truncate(MOST_RELEASE_NAMES * 2);
     hosts.retain(|host| !has_object(text, host));
     hosts
+}
+
+/// `shop-jm` for the line `jobmanager.rpc.address: shop-jm.prod`.
+fn rpc_host(line: &str) -> Option<&str> {
+    let (_, address) = line.split_once("jobmanager.rpc.address:")?;
+    let address = words(address.trim_start_matches([' ', '"', '\''])).next()?;
+    let host = address.split('.').next()?;
+    (host.starts_with(char::is_alphabetic) && host != "localhost").then_some(host)
 }
 
 fn has_object(text: &str, name: &str) -> bool {

@@ -42,7 +42,7 @@ pub(super) struct Pipeline {
 }
 
 pub(super) enum Term {
-    Text(String),
+    Text(TracedText),
     /// A function, a number, `true`, `false` or `nil`.
     Word(String),
     /// `.a.b` or `$name.a.b`. The variable is empty for the dot.
@@ -99,7 +99,10 @@ impl<'a> Parser<'a> {
                     let written = self.text.as_str()[start..self.position].trim_end();
                     let place = Span::new(start, start + written.len());
                     let origin = self.text.origins(place).next();
-                    nodes.push(TemplateNode::Action(pipeline(&tokens, 0)?, origin));
+                    nodes.push(TemplateNode::Action(
+                        pipeline(self.text, &tokens, 0)?,
+                        origin,
+                    ));
                 }
             }
         }
@@ -127,7 +130,7 @@ impl<'a> Parser<'a> {
 
         Some(TemplateNode::Block(ControlBlock {
             kind,
-            pipeline: pipeline(&tokens[1..], 0)?,
+            pipeline: pipeline(self.text, &tokens[1..], 0)?,
             body,
             otherwise,
         }))
@@ -202,7 +205,7 @@ fn token_length(text: &str) -> Option<usize> {
     }
 }
 
-fn pipeline(tokens: &[&str], level: usize) -> Option<Pipeline> {
+fn pipeline(template: &TracedText, tokens: &[&str], level: usize) -> Option<Pipeline> {
     let (variables, sign, mut rest) = match tokens {
         [name, sign @ (":=" | "="), rest @ ..] => (vec![*name], *sign, rest),
         [key, ",", name, sign @ ":=", rest @ ..] => (vec![*key, *name], *sign, rest),
@@ -220,9 +223,12 @@ fn pipeline(tokens: &[&str], level: usize) -> Option<Pipeline> {
             "(" if level < MOST_LEVELS => {
                 let end = closing_parenthesis(after)?;
                 rest = &after[end + 1..];
-                Term::Group(pipeline(&after[..end], level + 1)?, fields(after[end]))
+                Term::Group(
+                    pipeline(template, &after[..end], level + 1)?,
+                    fields(after[end]),
+                )
             }
-            _ => term(token)?,
+            _ => term(template, token)?,
         };
         commands.last_mut()?.push(term);
     }
@@ -243,12 +249,25 @@ fn closing_parenthesis(tokens: &[&str]) -> Option<usize> {
     })
 }
 
-fn term(token: &str) -> Option<Term> {
+fn term(template: &TracedText, token: &str) -> Option<Term> {
     Some(match token.chars().next()? {
-        '"' | '`' => Term::Text(unquoted(token)?),
+        '"' | '`' => Term::Text(traced_literal(template, token)?),
         '.' | '$' => Term::Fields(token.split('.').next()?.to_owned(), fields(token)),
         _ => Term::Word(token.to_owned()),
     })
+}
+
+/// The content of a quoted token, with its place. `token` is a slice of the template.
+fn traced_literal(template: &TracedText, token: &str) -> Option<TracedText> {
+    let start = token
+        .as_ptr()
+        .addr()
+        .checked_sub(template.as_str().as_ptr().addr())?;
+    let content = Span::new(start + 1, start + token.len() - 1);
+    Some(TracedText::new(
+        &unquoted(token)?,
+        template.origins(content).next(),
+    ))
 }
 
 /// `a` and `b` for `$name.a.b`.

@@ -25,10 +25,20 @@ pub(super) fn call(name: &str, arguments: &[Value]) -> Option<Value> {
             let end = text.as_str().trim_end().len();
             text.part(Span::new(end - text.as_str().trim().len(), end))
         }
-        _ => TracedText::new(&plain_text(name, arguments)?, arguments.last()?.origin),
+        ("printf", [format, rest @ ..]) => formatted(format.as_str()?, rest)?,
+        ("print", _) => joined(arguments, "")?,
+        ("cat", _) => joined(arguments, " ")?,
+        ("join", [separator, list]) => {
+            let separator = separator.as_str().filter(|s| s.len() <= MOST_GROWTH)?;
+            joined(list.items()?, separator)?
+        }
+        _ => arguments.last()?.rewritten(&plain_text(name, arguments)?),
     };
 
-    let origin = arguments.last()?.origin;
+    let origin = match name {
+        "printf" | "print" | "cat" => arguments.iter().rev().find_map(|argument| argument.origin),
+        _ => arguments.last()?.origin,
+    };
     let mut value = Value::traced(traced);
     value.origin = origin;
     Some(value)
@@ -37,13 +47,8 @@ pub(super) fn call(name: &str, arguments: &[Value]) -> Option<Value> {
 fn plain_text(name: &str, arguments: &[Value]) -> Option<String> {
     match (name, arguments) {
         ("toJson", [value]) => return Some(to_json(value).to_string()),
-        ("printf", [format, rest @ ..]) => return formatted(format.as_str()?, rest),
         ("quote" | "squote", [value]) if matches!(value.data, ValueData::Nil) => {
             return Some(String::new());
-        }
-        ("join", [separator, list]) => {
-            let separator = separator.as_str().filter(|s| s.len() <= MOST_GROWTH)?;
-            return Some(printed_texts(list.items()?)?.join(separator));
         }
         _ => {}
     }
@@ -53,8 +58,6 @@ fn plain_text(name: &str, arguments: &[Value]) -> Option<String> {
     Some(match (name, &texts[..]) {
         ("quote", [text]) => serde_json::Value::from(*text).to_string(),
         ("squote", [text]) => format!("'{text}'"),
-        ("print", _) => texts.concat(),
-        ("cat", _) => texts.join(" "),
         ("lower" | "upper", [UNKNOWN_VALUE]) => UNKNOWN_VALUE.to_owned(),
         ("lower", [text]) => text.to_lowercase(),
         ("upper", [text]) => text.to_uppercase(),
@@ -72,29 +75,41 @@ fn printed_texts(values: &[Value]) -> Option<Vec<String>> {
     values.iter().map(Value::printed_text).collect()
 }
 
+fn joined(values: &[Value], separator: &str) -> Option<TracedText> {
+    let mut out = TracedText::default();
+    for (index, value) in values.iter().enumerate() {
+        if index > 0 {
+            out.push(separator, None);
+        }
+        out.append(&*value.printed()?, None);
+    }
+    Some(out)
+}
+
 /// `printf` with the verbs `%s`, `%d`, `%v` and `%q`.
-fn formatted(format: &str, arguments: &[Value]) -> Option<String> {
+fn formatted(format: &str, arguments: &[Value]) -> Option<TracedText> {
     let mut arguments = arguments.iter();
     let mut chars = format.chars();
-    let mut out = String::new();
+    let mut out = TracedText::default();
     while let Some(c) = chars.next() {
         let verb = if c == '%' { chars.next()? } else { '%' };
         if verb == '%' {
-            out.push(c);
+            out.push(c.encode_utf8(&mut [0; 4]), None);
             continue;
         }
 
         let argument = arguments.next()?;
         let text = argument.printed_text()?;
-        match (verb, &argument.data) {
-            _ if text.is_empty() && argument.origin.is_some() => out.push_str(UNKNOWN_VALUE),
+        let printed = match (verb, &argument.data) {
+            _ if text.is_empty() && argument.origin.is_some() => UNKNOWN_VALUE.to_owned(),
             // Go prints a complaint such as `%!s(<nil>)`.
-            (_, ValueData::Nil) => out.push_str(UNKNOWN_VALUE),
-            ('s', ValueData::Text(_)) | ('d', ValueData::Int(_)) | ('v', _) => out.push_str(&text),
-            ('q', ValueData::Text(_)) => out.push_str(&serde_json::Value::from(text).to_string()),
-            ('s' | 'd' | 'q', _) => out.push_str(UNKNOWN_VALUE),
+            (_, ValueData::Nil) => UNKNOWN_VALUE.to_owned(),
+            ('s', ValueData::Text(_)) | ('d', ValueData::Int(_)) | ('v', _) => text,
+            ('q', ValueData::Text(_)) => serde_json::Value::from(text).to_string(),
+            ('s' | 'd' | 'q', _) => UNKNOWN_VALUE.to_owned(),
             _ => return None,
-        }
+        };
+        out.append(&argument.rewritten(&printed), None);
     }
     Some(out)
 }

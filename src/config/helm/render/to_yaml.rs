@@ -66,7 +66,7 @@ fn write_value(out: &mut TracedText, value: &Value, column: usize) {
             let lines = text.part(Span::new(0, content.len()));
             out.append(&indented(&lines, column.max(2)), None);
         }
-        ValueData::Text(text) => out.push(&scalar_text(text.as_str()), value.origin),
+        ValueData::Text(text) => out.append(&value.rewritten(&scalar_text(text.as_str())), None),
         ValueData::Map(_) => out.push("{}", value.origin),
         ValueData::List(_) => out.push("[]", value.origin),
         ValueData::Nil => out.push("null", value.origin),
@@ -76,10 +76,23 @@ fn write_value(out: &mut TracedText, value: &Value, column: usize) {
     }
 }
 
+/// True for a number of YAML 1.1 in lower case, such as `1_000`, `0x10` or `.inf`.
+fn is_number(text: &str) -> bool {
+    let digits = text.trim_start_matches(['+', '-']).replace('_', "");
+    let has_base = |(prefix, base): (&str, u32)| {
+        let rest = digits.strip_prefix(prefix);
+        rest.is_some_and(|rest| u64::from_str_radix(rest, base).is_ok())
+    };
+
+    text.replace('_', "").parse().is_ok_and(f64::is_finite)
+        || [".inf", ".nan"].contains(&digits.as_str())
+        || [("0x", 16), ("0o", 8), ("0b", 2)].into_iter().any(has_base)
+}
+
 /// A text with the quotes that it needs: `2g`, `"2"` or `'a: b'`.
 fn scalar_text(text: &str) -> String {
-    let is_number = text.parse::<f64>().is_ok_and(f64::is_finite);
-    let is_typed = is_number || TYPED_WORDS.contains(&text.to_ascii_lowercase().as_str());
+    let lower = text.to_ascii_lowercase();
+    let is_typed = is_number(&lower) || TYPED_WORDS.contains(&lower.as_str());
     if is_typed || text.contains(char::is_control) {
         return serde_json::Value::from(text).to_string();
     }

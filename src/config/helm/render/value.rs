@@ -12,7 +12,7 @@ use std::rc::Rc;
 pub const UNKNOWN_VALUE: &str = "${value}";
 
 /// Lists and maps can share their items, so a short template could build a huge one.
-const MOST_WEIGHT: usize = 2_000_000;
+pub(super) const MOST_WEIGHT: usize = 2_000_000;
 const MOST_LEVELS: usize = 40;
 
 /// A `values.yaml` with more nodes is not read. Each alias counts with all that it repeats.
@@ -165,6 +165,25 @@ impl Value {
 
     pub(super) fn printed_text(&self) -> Option<String> {
         Some(self.printed()?.as_str().to_owned())
+    }
+
+    /// A text that was made of this value. It keeps the origins, by which fctl masks secrets.
+    pub(super) fn rewritten(&self, new: &str) -> TracedText {
+        if let ValueData::Text(old) = &self.data {
+            let second_origin = old.origins(Span::new(0, old.as_str().len())).nth(1);
+            let has_parts = self.origin.is_none() || second_origin.is_some();
+
+            if has_parts && let Some((before, after)) = new.split_once(old.as_str()) {
+                let mut traced = TracedText::new(before, self.origin);
+                traced.append(old, None);
+                traced.push(after, self.origin);
+                return traced;
+            }
+            if has_parts && let Some(start) = old.as_str().find(new) {
+                return old.part(Span::new(start, start + new.len()));
+            }
+        }
+        TracedText::new(new, self.origin)
     }
 
     /// This value with `other` on top of it. Maps are merged key by key.

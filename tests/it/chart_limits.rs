@@ -1,0 +1,52 @@
+//! Charts with secrets, and charts that fctl refuses to render.
+
+use crate::given_files::repository;
+use crate::support::fctl;
+
+const CONFIG_MAP: &str = "apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: flink
+data:
+  config.yaml: |
+    jobmanager.memory.process.size: 1600m
+    taskmanager.memory.process.size: 1728m
+    OPTIONS
+";
+
+fn report(options: &str, values: &str, format_args: &[&str]) -> String {
+    let map = CONFIG_MAP.replace("OPTIONS", options);
+    let directory = repository(&[
+        ("ibis/Chart.yaml", "name: ibis\n"),
+        ("ibis/values.yaml", values),
+        ("ibis/templates/map.yaml", &map),
+    ]);
+    let args = [&["validate", "-r", ".", "--select", "KY004"], format_args].concat();
+    fctl(args).dir(directory.path()).run().stdout
+}
+
+#[test]
+fn a_secret_that_passes_a_function_is_not_shown() {
+    for options in [
+        "s3.secret-key: {{ printf \"%s%s\" .Values.login \"x\" }}\n    rest.port: {{ .Values.a }}",
+        "{{- $d := dict \"s3.secret-key\" \"hush-0815\" \"rest.port\" \"x\" }}\n{{- toYaml $d | nindent 4 }}",
+    ] {
+        let found = report(options, "{login: hush-4711, a: soon}", &["-v"]);
+        assert!(
+            found.contains("KY004") && !found.contains("hush"),
+            "{found}"
+        );
+    }
+}
+
+#[test]
+fn a_chart_that_is_too_large_or_changes_a_shared_map_is_left_out() {
+    for action in [
+        "{{ range until 999 }}{{ range until 21 }}\n    # line{{ end }}{{ end }}",
+        "{{ $_ := merge .Values.labels (dict \"b\" 2) }}",
+        "{{ $d := .Values.labels }}{{ $_ := set $d \"b\" 2 }}",
+    ] {
+        let found = report(action, "labels: {a: 1}", &["--format", "concise"]);
+        assert!(found.contains("map.yaml: note: not checked: "), "{found}");
+    }
+}
