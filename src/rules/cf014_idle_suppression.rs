@@ -1,10 +1,11 @@
 //! CF014: an unused ignore comment.
 
+use super::ignored_findings::{is_for_rule, is_ignored};
 use super::rule::RuleFilter;
 use super::{Check, Findings, RULES, Rule, Subject, find, nearest};
 use crate::config::ignore_comments::{IgnoreComment, IgnoreComments};
 use crate::config::{Load, Span};
-use crate::report::{Diagnostic, FileId, Severity};
+use crate::report::{Diagnostic, Severity};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) static RULE: Rule = Rule {
@@ -55,29 +56,6 @@ fn check(subject: &Subject<'_>, ran: RuleFilter<'_>, found: &mut Vec<Diagnostic>
     if ran(&RULE) {
         report(subject, &unused, found);
     }
-}
-
-/// True if a comment of this file ignores the finding.
-pub fn is_ignored(comments: &IgnoreComments, file: FileId, finding: &Diagnostic) -> bool {
-    let location = finding.site.in_file();
-    let Some((_, span)) = location.filter(|(own_file, _)| *own_file == file) else {
-        return false;
-    };
-    if [finding.rule, finding.name]
-        .iter()
-        .any(|rule| comments.ignores_in_file(rule))
-    {
-        return true;
-    }
-
-    let comments_here = span.map_or(&[][..], |span| comments.at(span.start));
-    let mut words = comments_here.iter().flat_map(|comment| &comment.rules);
-    words.any(|word| is_for_rule(word, finding))
-}
-
-/// True if the word is the id or the name of the finding's rule.
-fn is_for_rule(word: &str, finding: &Diagnostic) -> bool {
-    word.eq_ignore_ascii_case(finding.rule) || word.eq_ignore_ascii_case(finding.name)
 }
 
 /// The comments that ignore nothing, each with the reason. If the file has several configurations,

@@ -57,8 +57,13 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             Some(namespace) => format!("are in the namespace `{namespace}`"),
             None => "have no namespace".to_owned(),
         };
+        let condition = if pod_namespace.is_some() && config_map_namespace.is_some() {
+            ""
+        } else {
+            "without `--namespace`, "
+        };
         let message = format!(
-            "the pods of {pods} {place}: they do not find this ConfigMap, and do not start"
+            "the pods of {pods} {place}: {condition}they do not find this ConfigMap, and do not start"
         );
         let (severity, help) = match (pod_namespace, config_map_namespace) {
             (Some(namespace), Some(_)) => (

@@ -105,7 +105,7 @@ fn the_service_of_a_chart_needs_the_ports_of_its_config_map() {
         (OPTIONS, with_ha, ""),
         ("type: ClusterIP", "clusterIP: None", ""),
         ("address: {{ include", "address: {{ other", ""),
-        ("\"flink:", "\"{{ .Values.image }}:", ""),
+        ("\"flink:", "\"{{ .Values.image }}:", "warning"),
     ] {
         assert_eq!(of_chart("MA018", from, to), expected, "{to}");
     }

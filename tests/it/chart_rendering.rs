@@ -235,7 +235,7 @@ fn a_chart_that_is_off_is_checked_as_if_it_were_on() {
 
 #[test]
 fn a_fixed_address_names_the_release() {
-    let service = "apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ include \"ibis.name\" . }}-jobmanager\nspec:\n  selector: {app: ibis}\n  ports: [{port: 6123}, {port: 6124}]\n";
+    let service = "apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ include \"ibis.name\" . }}-jobmanager\nspec:\n  selector: {app: ibis}\n  ports: [{name: rpc, port: 6123}, {name: blob, port: 6124}]\n";
     let workers = PODS
         .1
         .replace("jobmanager", "taskmanager")

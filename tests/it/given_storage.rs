@@ -109,7 +109,7 @@ fn a_mount_that_is_a_comment() {
         "flink:1.20",
         &format!(
             "    user: flink\n{}",
-            MOUNT.replace("      - ", "      # - ")
+            MOUNT.replace("- ", "# - ").replace("volumes", "# volumes")
         ),
     );
     let options = "execution.checkpointing.interval: 1min\n";

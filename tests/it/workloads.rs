@@ -320,3 +320,52 @@ fn a_closed_port_is_reported_once() {
         });
     assert_eq!(in_cluster("MA019", &[("tm.yaml", &text)]), ["error"]);
 }
+
+#[test]
+fn a_service_can_come_from_a_program_or_from_a_url() {
+    let task_manager = task_manager();
+    let cluster = [
+        ("flink/jm.yaml", JOB_MANAGER),
+        ("flink/tm.yaml", &task_manager),
+        ("flink/map.yaml", CONFIG_MAP),
+    ];
+    let with = |file: (&str, &str)| severities("MA018", &[&cluster[..], &[file]].concat());
+
+    assert_eq!(with(("up.py", "print('quay-jobmanager')\n")), ["warning"]);
+    assert_eq!(with(("up.py", "V1Service(name='quay-jobmanager')\n")), NONE);
+    assert_eq!(
+        with((
+            "up.sh",
+            "kubectl apply -f https://quay.example/flink.yaml\n"
+        )),
+        NONE
+    );
+}
+
+#[test]
+fn a_file_for_kubectl_patch_needs_no_selector() {
+    let patch = JOB_MANAGER.replace("  selector: {matchLabels: {role: lead}}\n", "");
+    assert_eq!(severities("KY009", &[("jm.yaml", &patch)]), ["error"]);
+    assert_eq!(severities("KY009", &[("jm-patch.yaml", &patch)]), NONE);
+}
+
+#[test]
+fn no_finding_points_at_a_password() {
+    let with_arguments = |name: &str| {
+        let workload =
+            JOB_MANAGER.replace("[jobmanager]", &format!("[jobmanager, {name}, 481516]"));
+        in_cluster("KY009", &[("jm.yaml", &workload)])
+    };
+    assert_eq!(with_arguments("--count"), ["error"]);
+    assert_eq!(with_arguments("--password"), NONE);
+
+    let with_variable = |name: &str| {
+        let workload = with_field(
+            JOB_MANAGER,
+            &format!("env: [{{name: {name}, valeu: k7Qm2x}}]"),
+        );
+        in_cluster("KY012", &[("jm.yaml", &workload)])
+    };
+    assert_eq!(with_variable("COLOUR"), ["error"]);
+    assert_eq!(with_variable("DB_PASSWORD"), NONE);
+}

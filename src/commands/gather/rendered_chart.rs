@@ -10,7 +10,9 @@ use super::workload_checks;
 use crate::cli::shared::TargetArgs;
 use crate::config::helm::other_values::OtherValues;
 use crate::config::helm::render::{ChartFiles, RenderedTemplate};
-use crate::config::manifest::{self, EmbeddedConfig, Manifest, ObjectIndex, OperatorDefaults};
+use crate::config::manifest::{
+    self, EmbeddedConfig, FaultKind, Manifest, ObjectIndex, OperatorDefaults, ServiceFault,
+};
 use crate::config::source::Rendering;
 use crate::config::{Config, Entry, Load, Origin, Source, Span};
 use crate::flink::target::{Completeness, FileName};
@@ -69,6 +71,12 @@ pub(super) fn load(
     workload_checks::remove_refuted_faults(text, &mut manifest);
     for inner in &mut manifest.inner {
         inner.exact = false;
+        if chart.has_other_options {
+            inner
+                .started
+                .faults
+                .retain(|fault| !is_about_missing_part(&fault.kind));
+        }
         chart.mark_options_of_plain_files(&source, inner);
     }
 
@@ -209,6 +217,18 @@ fn search(rendered: &str) -> (Manifest, OperatorDefaults) {
     let operator_defaults = manifest::link_related(&mut manifest, "", &index);
     manifest::add_rendered_pods(&mut manifest, rendered);
     (manifest, operator_defaults)
+}
+
+/// True if other values can remove the fault by adding a volume, a file, a port or a Service.
+const fn is_about_missing_part(kind: &FaultKind) -> bool {
+    match kind {
+        FaultKind::Workload(fault) => fault.rests_on_missing(),
+        FaultKind::Service(fault) => matches!(
+            fault,
+            ServiceFault::NoServiceAtAll { .. } | ServiceFault::MissingPorts { .. }
+        ),
+        _ => false,
+    }
 }
 
 /// A place in the object that has the configuration.

@@ -23,14 +23,26 @@ const MOST_BYTES: usize = 20_000_000;
 /// Removes the faults that the project refutes. Without a project, uncertain faults are removed.
 pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest) {
     let bounds = &text.file.bounds;
-    let is_patch = LazyCell::new(|| kustomize::is_patch(text));
+    // A file for `kubectl patch` is in no kustomization, but people name it so.
+    let is_patch = LazyCell::new(|| {
+        file_name(&text.name).contains("patch") && !text.name.contains("dispatch")
+            || kustomize::is_patch(text)
+    });
     let project = LazyCell::new(|| {
         let path = bounds.real_path(text.path.as_deref()?)?;
-        Project::cached(project_directory(&path, bounds)?)
+        let directory = project_directory(&path, bounds)?;
+        // If only a part of a repository is searched, the rest can have what is missing here.
+        let is_whole = directory.join(".git").exists()
+            || !directory
+                .ancestors()
+                .any(|level| level.join(".git").exists());
+        Project::cached(Some(directory).filter(|_| is_whole)?)
     });
 
     let is_true = |fault: &ContainerFault| match &fault.kind {
-        FaultKind::Workload(fault) if fault.rests_on_missing() && *is_patch => false,
+        // A patch can have any name, and can repeat an item to replace it.
+        FaultKind::Workload(WorkloadFault::UnknownField { .. }) => true,
+        FaultKind::Workload(_) if *is_patch => false,
         FaultKind::Workload(WorkloadFault::MissingKey { key, .. }) => !project
             .as_ref()
             .is_some_and(|project| project.may_add_key(key)),
@@ -86,7 +98,9 @@ impl Project {
             let extension = path.extension().unwrap_or_default();
             is_yaml(path)
                 || is_script(path)
-                || ["tf", "tpl", "template"].iter().any(|e| extension == *e)
+                || ["json", "py", "tf", "tpl", "template"]
+                    .iter()
+                    .any(|e| extension == *e)
         };
 
         let mut files = Vec::new();
@@ -134,6 +148,7 @@ impl Project {
     /// True if a manifest has a Service with this name, or a command can create one.
     fn may_create_service(&self, name: &str) -> bool {
         const COMMANDS: [&str; 4] = [" expose ", "create service", "create svc", "hostAliases"];
+        const JOB_MANAGER: [&str; 3] = ["jobmanager", "jobManager", "6123"];
 
         let is_service = |document: &str| {
             let mut lines = document
@@ -142,12 +157,26 @@ impl Project {
             let has_kind = lines.any(|line| line.contains("kind:") && line.ends_with("Service"));
             let mut names = document.lines().filter(|line| line.contains("name"));
             (has_kind || document.contains("kubernetes_service"))
-                && names.any(|line| has_word(line, name) || line.contains('$'))
+                && names.any(|line| {
+                    let is_template = line.contains("{{") && contains_any(document, &JOB_MANAGER);
+                    has_word(line, name) || line.contains('$') || is_template
+                })
+        };
+        let has_service_elsewhere = |text: &str| {
+            let is_in_code =
+                contains_any(text, &["\"Service\"", "V1Service"]) && text.contains(name);
+            let is_remote = |line: &str| {
+                line.contains("https://")
+                    && line.contains("flink")
+                    && contains_any(line, &["- http", " -f "])
+            };
+            is_in_code || text.lines().any(is_remote)
         };
         self.texts().any(|text| {
             let mut commands = text.lines().filter(|line| contains_any(line, &COMMANDS));
             commands.any(|line| contains_any(line, &["kubectl", "oc ", "hostAliases"]))
                 || text.split("\n---").any(is_service)
+                || has_service_elsewhere(text)
         })
     }
 

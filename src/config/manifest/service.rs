@@ -76,6 +76,10 @@ impl Service {
 fn refusal(spec: Part<'_>) -> Option<(&'static str, &'static str)> {
     let ports: Vec<Part<'_>> = list(spec, "ports").collect();
     let has_field = |port: &Part<'_>, key: &str| port.get(key).is_some_and(|v| !v.is_null());
+    // 0 means that it is not set.
+    let has_node_port = |port: &Part<'_>| {
+        has_field(port, "nodePort") && port.get("nodePort").and_then(Part::text) != Some("0")
+    };
     let kind = spec.get("type").and_then(Part::text);
 
     if ports.len() > 1
@@ -84,9 +88,7 @@ fn refusal(spec: Part<'_>) -> Option<(&'static str, &'static str)> {
             .any(|port| port.is_map() && !has_field(port, "name"))
     {
         Some(("one of its ports has no name", "give each port a `name`"))
-    } else if matches!(kind, None | Some("ClusterIP"))
-        && ports.iter().any(|port| has_field(port, "nodePort"))
-    {
+    } else if matches!(kind, None | Some("ClusterIP")) && ports.iter().any(has_node_port) {
         Some((
             "its type allows no `nodePort`",
             "write `type: NodePort`, or remove `nodePort`",

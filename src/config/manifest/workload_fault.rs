@@ -41,7 +41,7 @@ pub enum WorkloadFault {
 }
 
 impl WorkloadFault {
-    /// True if a patch of kustomize can remove the fault by adding something.
+    /// True if other values of a chart can remove the fault by adding something.
     pub const fn rests_on_missing(&self) -> bool {
         !matches!(self, Self::UnknownField { .. } | Self::Refused { .. })
     }

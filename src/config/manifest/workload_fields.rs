@@ -4,6 +4,7 @@
 use super::container_fault::ContainerFault;
 use super::workload::{list, pod_spec};
 use super::workload_fault::WorkloadFault;
+use crate::config::secrets::is_sensitive;
 use crate::config::yaml::document::Part;
 use strsim::osa_distance;
 
@@ -162,6 +163,16 @@ fn unknown_in_container(container: Part<'_>) -> Option<ContainerFault> {
 }
 
 fn unknown_in(map: Part<'_>, level: &Level) -> Option<ContainerFault> {
+    // The finding would show the secret of a variable whose `value` is misspelt.
+    if level.has("valueFrom")
+        && map
+            .get("name")
+            .and_then(Part::text)
+            .is_some_and(is_sensitive)
+    {
+        return None;
+    }
+
     // Older versions of kubectl accept a field without a value. `$patch` is for kustomize.
     let pairs = map.pairs().take(MOST_FIELDS);
     let mut keys = pairs.filter_map(|(key, value)| (!value.is_null()).then_some(key));

@@ -7,6 +7,7 @@ use super::placed_text::PlacedText;
 use super::workload::{list, pod_spec};
 use super::workload_fault::WorkloadFault;
 use super::workload_fields::{all_containers, unknown_field};
+use crate::config::secrets::is_sensitive;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 
@@ -209,7 +210,9 @@ fn wrong_type(container: Part<'_>) -> Option<ContainerFault> {
         }
     }
 
-    let mut words = list(container, "command").chain(list(container, "args"));
+    // The finding would show a number that follows `--password`.
+    let words = list(container, "command").chain(list(container, "args"));
+    let mut words = words.take_while(|word| !word.text().is_some_and(is_sensitive));
     if let Some(word) = words.find(|word| is_number_or_truth_value(*word)) {
         let problem = "this argument is a number or a truth value, and not a text".to_owned();
         return Some(refused(word.span(), problem, "put it in quotes"));
