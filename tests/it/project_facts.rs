@@ -214,3 +214,14 @@ fn only_old_memory_options_show_a_version_before_1_12() {
     assert_eq!(severities("KY003", &[("flink-conf.yaml", old)]), ["info"]);
     assert_eq!(of_plain_file("KY003", old), ["warning"]);
 }
+
+#[test]
+fn an_option_of_an_unused_file_is_not_lost_if_compose_has_its_old_name() {
+    let manifest = compose("image: flink:1.18.1", "state.backend: rocksdb");
+    let options = format!("{SIZES}state.backend.type: rocksdb\n");
+    let files = [
+        ("compose.yaml", manifest.as_str()),
+        ("flink-conf.yaml", &options),
+    ];
+    assert_eq!(severities("CF013", &files), ["info"]);
+}

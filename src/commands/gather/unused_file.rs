@@ -6,6 +6,7 @@ use super::containers::{
 use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker, ImageVersion};
 use crate::config::masters::is_loopback;
 use crate::config::{Config, Entry};
+use crate::flink::catalogue::key_in_version;
 use crate::flink::same_value::is_default;
 use crate::flink::shipped::is_supplied_by_image;
 use crate::flink::target::{FactSource, FileRole};
@@ -247,13 +248,18 @@ fn lost_options<'a>(
     version: Version,
 ) -> Vec<&'a str> {
     let is_set = |key: &str| {
+        // The compose file can use another name of the same option.
+        let current_key = key_in_version(key, version);
+        let is_same = |name: &str| {
+            name == key || current_key.is_some() && key_in_version(name, version) == current_key
+        };
         containers.iter().any(|container| {
             let variables = &container.variables;
             let mut options = variables
                 .newer_properties
                 .iter()
                 .chain(&container.arguments);
-            options.any(|(name, _)| name == key)
+            options.any(|(name, _)| is_same(name))
                 || variables.sets_slots && key == "taskmanager.numberOfTaskSlots"
         })
     };
