@@ -19,8 +19,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 Numbers without a unit, other than 0, for options that are a duration or a memory size in this Flink version. They are
 only reported if they are so small that another unit may be meant: below 1,000 ms or below 1 MiB, unless the default of
-the option is that small, too. `60000` for a minute is common and not reported, and in a file with such a number, neither is a
-duration from 100 ms on. Options that are whole numbers in this Flink version are not reported, because they have no
+the option is that small, too. `60000` for a minute is common and not reported. In a file with such a number, a duration from
+100 ms on is only an info. Options that are whole numbers in this Flink version are not reported, because they have no
 unit.
 
 ## Why it matters
@@ -136,15 +136,20 @@ fn check_number(
         }
         _ => return,
     };
-    let is_meant = unit == "ms" && habit == Habit::Milliseconds && count >= SHORTEST_MEANT_MS;
-    if !is_small || is_meant {
+    if !is_small {
         return;
     }
+    let is_meant = unit == "ms" && habit == Habit::Milliseconds && count >= SHORTEST_MEANT_MS;
+    let severity = if is_meant {
+        Severity::Info
+    } else {
+        Severity::Warning
+    };
 
     let version = subject.version();
     let finding = findings
         .value(
-            Severity::Warning,
+            severity,
             entry,
             format!(
                 "`{number}` has no unit: Flink {version} reads it as {number} {meaning}{}",

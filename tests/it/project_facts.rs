@@ -138,7 +138,10 @@ fn an_author_who_writes_milliseconds_means_them() {
     let timeout = "execution.checkpointing.timeout: 60000\n";
     let delay = "restart-strategy.fixed-delay.delay: 10\n";
     assert_eq!(of_plain_file("KY005", interval), ["warning"]);
-    assert_eq!(of_plain_file("KY005", &[interval, timeout].concat()), NONE);
+    assert_eq!(
+        of_plain_file("KY005", &[interval, timeout].concat()),
+        ["info"]
+    );
     assert_eq!(
         of_plain_file("KY005", &[delay, timeout].concat()),
         ["warning"]
