@@ -154,7 +154,10 @@ fn without_a_keytab_flink_loses_hdfs_when_the_ticket_ends() {
         let _ = std::fs::remove_file(home.join("ticket.log"));
         let by_ticket = realm.login("ticket", "");
         let has_answer = wait("an answer", Duration::from_secs(120), || {
-            let is_late = by_ticket.log().contains("KerberosAuthException");
+            // The second text means that the ticket had ended even before the login.
+            let log = by_ticket.log();
+            let is_late =
+                log.contains("KerberosAuthException") || log.contains("Client cannot authenticate");
             (answers(&by_ticket) > 0 || is_late).then(|| answers(&by_ticket) > 0)
         });
         (by_ticket, has_answer)
