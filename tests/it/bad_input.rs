@@ -109,6 +109,14 @@ fn ten_thousand_levels() {
 }
 
 #[test]
+fn one_list_repeats_a_long_text() {
+    let (long, aliases) = ("x".repeat(500_000), "*a, ".repeat(20_000));
+    let text = format!("a: &a {long}\nb: [{aliases}]\n");
+    let (_dir, path) = temporary("config.yaml", text.as_bytes());
+    with_a_good_one(&path, "aliases that stand for more than 200,000 nodes");
+}
+
+#[test]
 fn aliases_without_end() {
     use std::fmt::Write as _;
     for leaf in ["{x: 1}", "{}"] {

@@ -1,5 +1,6 @@
 //! Any YAML document as a tree with places, for files that are not Flink's own.
 
+use super::scan::Dialect;
 use super::tree::{self, Failure, Id, Kind, Tree};
 use crate::config::source::{Span, line_spans};
 use std::collections::{HashMap, HashSet};
@@ -16,6 +17,9 @@ pub struct Part<'a> {
     pub(super) tree: &'a Tree,
     pub(super) id: Id,
 }
+
+/// The reason for a document that other programs may accept.
+pub const ABOVE_LIMITS: &str = "too many nested levels or aliases for fctl";
 
 /// Why a text is no document, and where.
 pub type Fault = (String, usize);
@@ -57,14 +61,14 @@ pub fn read_document(text: &str, span: Span) -> Result<Document, Fault> {
     let offset = span.end - body.len();
     // JSON can be indented with tabs. YAML does not allow them.
     let tree = if body.trim_start().starts_with(['{', '[']) {
-        tree::compose(&body.replace('\t', " "), offset)
+        tree::compose(&body.replace('\t', " "), offset, Dialect::Go)
     } else {
-        tree::compose(body, offset)
+        tree::compose(body, offset, Dialect::Go)
     };
     tree.map(|tree| Document { tree })
         .map_err(|failure| match failure {
             Failure::Refused(reason, place) => (reason, place.start),
-            Failure::TooDeep => ("too many nested levels".to_owned(), span.start),
+            Failure::TooDeep => (ABOVE_LIMITS.to_owned(), span.start),
         })
 }
 

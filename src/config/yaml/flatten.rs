@@ -39,7 +39,7 @@ impl<'a> Flattener<'a> {
             nulls: BTreeMap::new(),
             path: Vec::new(),
             anchors: 0,
-            steps: 0,
+            steps: tree.repeated_bytes / BYTES_PER_STEP,
         }
     }
 

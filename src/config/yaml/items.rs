@@ -4,6 +4,7 @@
 use super::construct::Constructor;
 use super::flatten::Flattener;
 use super::object::Object;
+use super::scan::Dialect;
 use super::tree::{self, Id, Kind};
 use super::unsupported;
 use crate::config::entries::Raw;
@@ -53,7 +54,7 @@ fn with_root<T>(
     text: &str,
     then: impl FnOnce(&Flattener<'_>, Id, &Kind) -> Option<T>,
 ) -> Option<T> {
-    let tree = tree::compose(text, 0).ok()?;
+    let tree = tree::compose(text, 0, Dialect::Flink).ok()?;
     let root = tree.root?;
     if tree.nodes.iter().any(|node| unsupported(node).is_some()) {
         return None;

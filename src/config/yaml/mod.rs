@@ -47,7 +47,7 @@ pub fn read(decoded: &Decoded) -> Config {
     let offset = if has_mark { '\u{feff}'.len_utf8() } else { 0 };
     let body = &text[offset..];
 
-    let tree = match tree::compose(body, offset) {
+    let tree = match tree::compose(body, offset, scan::Dialect::Flink) {
         Ok(tree) => tree,
         Err(Failure::Refused(reason, span)) => return refused(NoteKind::NotYaml(reason), span),
         Err(Failure::TooDeep) => {

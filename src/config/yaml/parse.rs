@@ -4,7 +4,7 @@
 //! `parse_block` has the maps and lists in blocks, and `parse_flow` those in brackets.
 
 use super::chars::{JavaString, SyntaxError};
-use super::scan::Scanner;
+use super::scan::{Dialect, Scanner};
 use super::token::{Directive, Token, TokenKind};
 use crate::config::source::Span;
 use std::collections::HashMap;
@@ -79,9 +79,9 @@ pub(super) struct Parser<'a> {
 pub(super) const PREFIX: &str = "tag:yaml.org,2002:";
 
 impl<'a> Parser<'a> {
-    pub(super) fn new(text: &'a str) -> Self {
+    pub(super) fn new(text: &'a str, dialect: Dialect) -> Self {
         Self {
-            scanner: Scanner::new(text),
+            scanner: Scanner::new(text, dialect),
             state: State::DocumentStart,
             states: Vec::new(),
             tags: HashMap::new(),

@@ -4,7 +4,7 @@
 //! else. `scan_scalar` and `scan_block` have the scalars, `scan_tag` has directives, tags and
 //! anchors.
 
-use super::chars::{Cursor, END, Mark, SyntaxError, char_text, is_blank_or_end};
+use super::chars::{Cursor, END, Mark, SyntaxError, char_text, is_blank_or_end, is_space_or_end};
 use super::token::{BlockStyle, SimpleKey, Token, TokenKind};
 use crate::config::source::Span;
 use std::collections::VecDeque;
@@ -14,8 +14,19 @@ const CODE_POINT_LIMIT: usize = 3 * 1024 * 1024;
 /// Longest key that may stand before its colon, in characters.
 const MAX_SIMPLE_KEY: usize = 1024;
 
+/// Whose way of reading YAML counts.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Dialect {
+    #[default]
+    Flink,
+    /// That of kubectl, Helm and Docker Compose, which accept a tab wherever it is no indentation, and
+    /// more aliases.
+    Go,
+}
+
 /// Gives the tokens of a text one by one.
 pub(super) struct Scanner<'a> {
+    pub(super) dialect: Dialect,
     pub(super) cursor: Cursor<'a>,
     /// Tokens that are scanned, but not yet returned.
     tokens: VecDeque<Token>,
@@ -36,8 +47,9 @@ pub(super) struct Scanner<'a> {
 }
 
 impl<'a> Scanner<'a> {
-    pub(super) fn new(text: &'a str) -> Self {
+    pub(super) fn new(text: &'a str, dialect: Dialect) -> Self {
         Self {
+            dialect,
             cursor: Cursor::new(text),
             tokens: VecDeque::new(),
             returned: 0,
@@ -71,6 +83,20 @@ impl<'a> Scanner<'a> {
 
     pub(super) fn in_block(&self) -> bool {
         self.level == 0
+    }
+
+    /// Skips spaces, and the tabs among them if the dialect accepts those.
+    pub(super) fn skip_blanks(&mut self) {
+        self.cursor.skip_spaces();
+        if self.dialect == Dialect::Go {
+            self.cursor.take(|c| c == ' ' || c == '\t');
+        }
+    }
+
+    /// True if the next character ends a tag, or the header of a block of text.
+    pub(super) fn is_at_separator(&self) -> bool {
+        let c = self.cursor.peek();
+        is_space_or_end(c) || c == '\t' && self.dialect == Dialect::Go
     }
 
     pub(super) fn push(&mut self, kind: TokenKind, span: Span) {

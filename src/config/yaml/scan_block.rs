@@ -1,7 +1,7 @@
 //! Block scalars (`|` and `>`), and the white space and comments between tokens: `scanBlockScalar`
 //! and `scanToNextToken` of snakeyaml-engine 2.6.
 
-use super::chars::{END, JavaString, SyntaxError, char_text, is_line_end, is_space_or_end};
+use super::chars::{END, JavaString, SyntaxError, char_text, is_line_end};
 use super::scan::Scanner;
 use super::token::{BlockStyle, TokenKind};
 use crate::config::java;
@@ -110,7 +110,7 @@ impl Scanner<'_> {
         }
 
         let c = self.cursor.peek();
-        if !is_space_or_end(c) {
+        if !self.is_at_separator() {
             let reason = format!(
                 "expected chomping or indentation indicators, but found {}",
                 char_text(c)
@@ -156,8 +156,17 @@ impl Scanner<'_> {
             self.cursor.forward();
         }
 
+        let mut follows_comment = false;
         loop {
             self.cursor.skip_spaces();
+            // In front of a key, a tab would be indentation. Docker Compose accepts it between comments.
+            if !self.in_block()
+                || !self.key_allowed
+                || follows_comment && self.has_tab_before_comment()
+            {
+                self.skip_blanks();
+            }
+            follows_comment |= self.cursor.peek() == '#';
             self.skip_comment();
             if self.cursor.line_break().is_none() {
                 return;
@@ -166,6 +175,14 @@ impl Scanner<'_> {
                 self.key_allowed = true;
             }
         }
+    }
+
+    fn has_tab_before_comment(&self) -> bool {
+        /// Docker Compose looks no further.
+        const MOST_BLANKS: usize = 512;
+
+        let mut following = self.cursor.rest().chars().take(MOST_BLANKS);
+        self.cursor.peek() == '\t' && following.find(|c| !c.is_whitespace()) == Some('#')
     }
 
     /// `scanComment`, if there is one.
@@ -178,7 +195,7 @@ impl Scanner<'_> {
 
     /// `scanBlockScalarIgnoredLine` and `scanDirectiveIgnoredLine`.
     pub(super) fn rest_of_line(&mut self) -> Result<(), SyntaxError> {
-        self.cursor.skip_spaces();
+        self.skip_blanks();
         self.skip_comment();
         let c = self.cursor.peek();
         if self.cursor.line_break().is_none() && c != END {

@@ -1,7 +1,7 @@
 //! Plain and quoted scalars: `scanPlain` and `scanFlowScalar` of snakeyaml-engine 2.6.
 
 use super::chars::{END, JavaString, Mark, SyntaxError, char_text, is_blank_or_end};
-use super::scan::Scanner;
+use super::scan::{Dialect, Scanner};
 use super::token::TokenKind;
 use crate::config::source::Span;
 
@@ -74,6 +74,9 @@ impl Scanner<'_> {
         let mut breaks = String::new();
         loop {
             self.cursor.skip_spaces();
+            if self.cursor.mark.column > self.indent {
+                self.skip_blanks();
+            }
             let Some(next) = self.cursor.line_break() else {
                 break;
             };
@@ -141,7 +144,8 @@ impl Scanner<'_> {
     /// Reads an escape, after its backslash. `start` is the place of the quote, for errors.
     fn escape(&mut self, start: Mark, value: &mut JavaString) -> Result<(), SyntaxError> {
         let c = self.cursor.peek();
-        if let Some(character) = replacement(c) {
+        let is_itself = self.dialect == Dialect::Go && matches!(c, '\'' | '\t');
+        if let Some(character) = replacement(c).or(is_itself.then_some(c)) {
             value.text.push(character);
             self.cursor.forward();
             return Ok(());

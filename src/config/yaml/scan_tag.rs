@@ -5,7 +5,7 @@ use super::chars::{
     END, SyntaxError, char_text, is_blank_or_end, is_line_end, is_space_or_end, is_tag_prefix,
     is_tag_suffix, is_word,
 };
-use super::scan::Scanner;
+use super::scan::{Dialect, Scanner};
 use super::token::{Directive, TokenKind};
 use crate::config::java;
 
@@ -116,7 +116,12 @@ impl Scanner<'_> {
     /// The name after a `&` or `*`.
     fn anchor_name(&mut self, token_text: &str) -> Result<String, SyntaxError> {
         self.cursor.forward();
-        let is_name_char = |c| !is_blank_or_end(c) && !",[]{}/.*&".contains(c);
+        let ends = match self.dialect {
+            Dialect::Flink => ",[]{}/.*&",
+            // Docker Compose accepts `&flink.common`.
+            Dialect::Go => ",[]{}/*&",
+        };
+        let is_name_char = |c| !is_blank_or_end(c) && !ends.contains(c);
         let name = self.cursor.take(is_name_char).to_owned();
 
         let c = self.cursor.peek();
@@ -153,7 +158,7 @@ impl Scanner<'_> {
             (Some(handle), self.tag_uri(is_tag_suffix)?)
         };
 
-        self.check_tag_end(is_space_or_end(self.cursor.peek()), "a space")?;
+        self.check_tag_end(self.is_at_separator(), "a space")?;
         self.push(TokenKind::Tag(handle, suffix), self.cursor.since(start));
         Ok(())
     }

@@ -3,6 +3,7 @@
 use super::chars::{SyntaxError, unprintable};
 use super::parse::{Event, PREFIX, Parser, Properties};
 use super::scalar;
+use super::scan::Dialect;
 use crate::config::source::Span;
 use std::collections::HashMap;
 
@@ -11,6 +12,9 @@ use std::collections::HashMap;
 pub(super) const MAX_DEPTH: usize = 500;
 /// `LoadSettings.getMaxAliasesForCollections`.
 const MAX_ALIASES: usize = 50;
+/// Other programs accept more aliases. A search can read all nodes again for each of them, so the product
+/// of both numbers has this limit.
+const MAX_ALIAS_WORK: usize = 5_000_000;
 
 /// Index of a node in a [`Tree`].
 pub(super) type Id = usize;
@@ -44,6 +48,8 @@ pub(super) struct Node {
 pub(super) struct Tree {
     pub(super) nodes: Vec<Node>,
     pub(super) root: Option<Id>,
+    /// The length of the texts that aliases repeat, all together.
+    pub(super) repeated_bytes: usize,
 }
 
 /// Why there is no tree.
@@ -51,7 +57,7 @@ pub(super) struct Tree {
 pub(super) enum Failure {
     /// Flink refuses this text.
     Refused(String, Span),
-    /// The document has more levels than fctl supports.
+    /// The document has more levels or aliases than fctl supports.
     TooDeep,
 }
 
@@ -76,11 +82,12 @@ struct Builder {
     open: Vec<Open>,
     /// The number of aliases for lists and maps.
     collection_aliases: usize,
+    dialect: Dialect,
 }
 
 /// Builds the tree of a text, which must have a single document. `offset` is added to all spans.
-pub(super) fn compose(text: &str, offset: usize) -> Result<Tree, Failure> {
-    compose_here(text, offset).map_err(|failure| match failure {
+pub(super) fn compose(text: &str, offset: usize, dialect: Dialect) -> Result<Tree, Failure> {
+    compose_here(text, offset, dialect).map_err(|failure| match failure {
         Failure::Refused(reason, span) => Failure::Refused(reason, shift(span, offset)),
         Failure::TooDeep => Failure::TooDeep,
     })
@@ -90,13 +97,16 @@ fn shift(span: Span, offset: usize) -> Span {
     Span::new(span.start + offset, span.end + offset)
 }
 
-fn compose_here(text: &str, offset: usize) -> Result<Tree, Failure> {
+fn compose_here(text: &str, offset: usize, dialect: Dialect) -> Result<Tree, Failure> {
     if let Some(error) = unprintable(text) {
         return Err(error.into());
     }
 
-    let mut parser = Parser::new(text);
-    let mut builder = Builder::default();
+    let mut parser = Parser::new(text, dialect);
+    let mut builder = Builder {
+        dialect,
+        ..Builder::default()
+    };
     loop {
         let event = parser.next()?;
         if event == Event::Finish {
@@ -189,12 +199,21 @@ impl Builder {
             return Err(Failure::Refused(reason, span));
         };
 
-        if !matches!(self.tree.nodes[id].kind, Kind::Scalar(..)) {
+        if let Kind::Scalar(text, _) = &self.tree.nodes[id].kind {
+            self.tree.repeated_bytes = self.tree.repeated_bytes.saturating_add(text.len());
+        } else {
             self.collection_aliases += 1;
-            if self.collection_aliases > MAX_ALIASES {
+            let is_many = self.collection_aliases > MAX_ALIASES;
+            if is_many && self.dialect == Dialect::Flink {
                 let reason =
                     format!("there are more than {MAX_ALIASES} aliases for maps and lists");
                 return Err(Failure::Refused(reason, span));
+            }
+            let work = self
+                .collection_aliases
+                .saturating_mul(self.tree.nodes.len());
+            if is_many && work > MAX_ALIAS_WORK {
+                return Err(Failure::TooDeep);
             }
         }
 
