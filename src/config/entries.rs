@@ -49,6 +49,18 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// An entry that only makes the report mask a place in the file.
+    pub fn hidden(key: &str, value_span: Span) -> Self {
+        Self {
+            key: key.to_owned(),
+            key_span: Span::default(),
+            raw: Raw::Str(String::new()),
+            value_span,
+            origin: Origin::File,
+            secret: true,
+        }
+    }
+
     /// `text`, which was made from the value, or a mask if the value is secret.
     pub fn shown(&self, text: String) -> String {
         if self.secret { HIDDEN.to_owned() } else { text }

@@ -201,6 +201,31 @@ impl Text {
         })
     }
 
+    /// For a part of a rendered text that comes from a file such as `_helpers.tpl`, the beginning of the
+    /// nearest line that a template has written. Many templates can include one helper.
+    pub fn line_that_includes(&self, span: Span) -> Option<Span> {
+        const MOST_LINES: usize = 20;
+
+        let files = &self.rendering.as_ref()?.files.joined_files;
+        let is_of_helper = |span: Span| {
+            let file = self
+                .place_in_file(span)
+                .and_then(|(index, _)| files.get(index));
+            file.is_some_and(|file| file.name.contains("templates/_"))
+        };
+        let count = self
+            .line_starts
+            .partition_point(|start| *start <= span.start);
+        let starts = self.line_starts[..count].iter().rev().take(MOST_LINES);
+        let mut first_words = starts.filter_map(|start| {
+            let line = self.slice(self.line_at(*start));
+            let word = line.split_whitespace().next()?;
+            let start = start + line.len() - line.trim_start().len();
+            Some(Span::new(start, start + word.len()))
+        });
+        is_of_helper(span).then(|| first_words.find(|word| !is_of_helper(*word)))?
+    }
+
     /// For a rendered text, the joined files and the place in them.
     fn origin(&self, span: Span) -> Option<(&Source, Span)> {
         let rendering = self.rendering.as_ref()?;

@@ -152,6 +152,20 @@ pub struct Diagnostic {
 impl Diagnostic {
     /// Replaces places in a joined text by those in its files, the first of which is `first_file`.
     pub fn move_into_files(&mut self, joined: &Source, first_file: FileId) {
+        if let Some(line) = self
+            .site
+            .span()
+            .and_then(|span| joined.line_that_includes(span))
+        {
+            self.related.push(Label {
+                site: FindingLocation::File {
+                    file: first_file,
+                    span: Some(line),
+                },
+                note: "the template includes it here".to_owned(),
+            });
+        }
+
         let sites = self.related.iter_mut().map(|label| &mut label.site);
         for site in sites.chain([&mut self.site]) {
             let place = site.span().and_then(|span| joined.place_in_file(span));

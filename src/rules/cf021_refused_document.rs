@@ -1,4 +1,4 @@
-//! CF021: a manifest or compose file that is not valid YAML.
+//! CF021: a manifest, chart or compose file that its program cannot read.
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::FaultKind;
@@ -8,13 +8,17 @@ pub(super) static RULE: Rule = Rule {
     id: "CF021",
     name: "refused-document",
     severity: Severity::Error,
-    summary: "A manifest or compose file about Flink is not valid YAML: kubectl or Docker Compose refuses it",
+    summary: "A manifest, chart or compose file about Flink is not valid: kubectl, Helm or Docker Compose refuses it",
     explain: "\
 ## What it checks
 Whether the manifests and compose files that a recursive search finds are valid YAML, if they are about Flink. For a file that
 you name, fctl prints the same reason, and ends with exit code 3.
 
-Templates are left out: another program turns them into YAML. So is a file that is invalid at a placeholder such as
+fctl renders the templates of a Helm chart that starts Flink with its default values. It reports invalid YAML that a template
+writes itself, unless an empty value beside it can be the cause. It also reports an `include` of a name that no chart of the
+project defines, if the chart has no dependencies.
+
+Other templates are left out: another program turns them into YAML. So is a file that is invalid at a placeholder such as
 `{ ACCOUNT ID }`.
 
 ## Why it matters
@@ -37,19 +41,27 @@ Correct the indentation:
 ```
 
 ## Flink versions
-All. Compared with kubectl 1.27 to 1.33 and Docker Compose 2.",
+All. Compared with kubectl 1.27 to 1.33, Helm 3.12 and 4.2, and Docker Compose 2.",
     check: Check::Config(check),
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
-        let FaultKind::InvalidYaml { program, reason } = &fault.kind else {
-            continue;
+        let (message, help) = match &fault.kind {
+            FaultKind::InvalidYaml { program, reason } => {
+                let (problem, help) = reason
+                    .split_once("; ")
+                    .unwrap_or((reason, "correct the YAML here"));
+                (format!("{program} refuses this YAML: {problem}"), help)
+            }
+            FaultKind::UndefinedTemplate { name } => (
+                format!(
+                    "no file of the chart defines the template `{name}`: Helm refuses the chart"
+                ),
+                "correct the name, or define it in `templates/_helpers.tpl`",
+            ),
+            _ => continue,
         };
-        let (problem, help) = reason
-            .split_once("; ")
-            .unwrap_or((reason, "correct the YAML here"));
-        let message = format!("{program} refuses this YAML: {problem}");
         findings
             .at(Severity::Error, fault.place, message)
             .help(help);

@@ -3,10 +3,12 @@
 use super::ky004_texts::is_class_name;
 use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
+use crate::flink::catalogue::{KeyMeaning, meaning_of_key};
 use crate::flink::options::{CHECKPOINT_STORAGE, STATE_BACKEND};
 use crate::flink::removed_values::is_own_storage;
 use crate::flink::version::Version::{self, V1_13, V2_0};
 use crate::report::Severity;
+use strsim::osa_distance;
 
 pub(super) static RULE: Rule = Rule {
     id: "CP006",
@@ -18,6 +20,9 @@ pub(super) static RULE: Rule = Rule {
 Whether the Flink version has the state backend: `rocksdb` in all versions, `hashmap` from 1.13 on, `forst` from 2.0
 on, `filesystem` and `jobmanager` up to 1.20. Also whether the checkpoint storage is `jobmanager` or `filesystem` (from
 1.13 on). The name of a factory class, with its package, is not checked.
+
+An unknown backend with options of its own, such as `state.backend.NAME.host`, can belong to a fork of Flink. It is an info if
+the Flink version is only assumed.
 
 ## Why it matters
 Flink takes an unknown name for the name of a class, does not find that class, and refuses each job that takes
@@ -111,5 +116,32 @@ fn check_backend(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     } else {
         format!("write one of {}", known_backends.join(", "))
     };
-    findings.value(Severity::Error, entry, message).help(help);
+    if is_of_fork(subject, &name) {
+        let help = format!(
+            "{help}, unless you run a fork of Flink: the options `state.backend.{name}.*` suggest that"
+        );
+        findings.value(Severity::Info, entry, message).help(help);
+    } else {
+        findings.value(Severity::Error, entry, message).help(help);
+    }
+}
+
+/// True if a backend with a name that is new to Flink has options of its own, and nothing shows which
+/// Flink runs.
+fn is_of_fork(subject: &Subject<'_>, name: &str) -> bool {
+    let known = [
+        known_backends(V1_13),
+        known_backends(V2_0),
+        &["fs", "memory"],
+    ]
+    .concat();
+    let is_new =
+        |known: &&str| !known.starts_with(name) && osa_distance(known, name) > known.len() / 3;
+    let prefix = format!("state.backend.{name}.");
+    let is_unknown =
+        |key: &str| matches!(meaning_of_key(key, subject.version()), KeyMeaning::Unknown);
+    let mut keys = subject.config.entries.iter().map(|entry| &entry.key);
+    !subject.is_release_sure()
+        && known.iter().all(is_new)
+        && keys.any(|key| key.starts_with(&prefix) && is_unknown(key))
 }

@@ -7,7 +7,7 @@ use super::ky004_texts::{TEXT_DURATIONS, is_text_of_jobs, own_example};
 use super::ky004_turned_off::advice_for_off;
 use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject, ky004_named_options as named};
-use crate::config::{Config, Entry, Reader, value};
+use crate::config::{Config, Entry, Reader, Span, value};
 use crate::flink::catalogue::{self, SetOption, Spec, Type};
 use crate::flink::ha::HaMode;
 use crate::flink::memory::{MemoryError, is_replaced_buffer_count, job_manager, task_manager};
@@ -198,6 +198,8 @@ fn report(
 ) {
     let shown = subject.shown(entry);
     let (severity, consequence) = consequence(spec, use_);
+    let advice =
+        advice_for_off(spec, &entry.text()).or_else(|| advice_for_chart(subject, spec, entry));
     findings
         .value(
             severity,
@@ -208,9 +210,21 @@ fn report(
             ),
         )
         .note(why)
-        .help(
-            advice_for_off(spec, &entry.text()).unwrap_or_else(|| example(spec, subject.version())),
-        );
+        .help(advice.unwrap_or_else(|| example(spec, subject.version())));
+}
+
+/// The help for `2Gi` in a chart. The same value is often the limit of the pod, where `2g` is invalid
+/// and `2048m` means two bytes.
+fn advice_for_chart(subject: &Subject<'_>, spec: &Spec, entry: &Entry) -> Option<String> {
+    let file_of = |place| Some(subject.source.place_in_file(place)?.0);
+    let last_letter = Span::new(entry.value_span.end.saturating_sub(1), entry.value_span.end);
+    let is_inserted =
+        subject.source.is_rendered() && file_of(entry.key_span) != file_of(last_letter);
+    let text = entry.text();
+    let unit = text.trim_start_matches(|c: char| c.is_ascii_digit());
+    let is_quantity = ["Mi", "Gi"].contains(&unit);
+    let help = "add `| trimSuffix \"i\"` where the template prints it for Flink; do not change the value if it is also a size for Kubernetes";
+    (spec.kind == Type::MemorySize && is_inserted && is_quantity).then(|| help.to_owned())
 }
 
 /// Whether and when Flink reads an option.

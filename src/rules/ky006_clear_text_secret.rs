@@ -1,7 +1,7 @@
 //! KY006: a secret in clear text.
 
 use super::ky006_example_secrets::{
-    is_compose_file, is_example_text, is_of_own_server, is_test_password,
+    is_compose_file, is_example_text, is_of_own_server, is_path, is_test_password,
 };
 use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
@@ -32,7 +32,7 @@ one finding. fctl never shows the values, in any output.
 The variables of Flink's containers count, too, if their values look generated: those in the file itself, and those in an
 `env_file` that Git tracks.
 
-Templates such as `${SECRET}` and example texts such as `your-secret-key` are not reported, and neither is the id of an
+Templates such as `${SECRET}`, paths and example texts such as `your-secret-key` are not reported, and neither is the id of an
 access key (`s3.access-key`), which is useless without its secret key. These are an info: a usual password of test servers
 (`minioadmin`, `admin123`), the password of an object store that runs beside Flink, a short one of an object store at a
 private IP address, and one that the same compose file gives to its own database or object store.
@@ -77,7 +77,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         }
         let text = entry.text();
-        if is_placeholder(&text) || is_example_text(&text) || is_stub(&entries, entry) {
+        if is_placeholder(&text)
+            || is_example_text(&text)
+            || is_path(&text)
+            || is_stub(&entries, entry)
+        {
             continue;
         }
 

@@ -55,6 +55,14 @@ pub(super) fn is_example_text(text: &str) -> bool {
         || is_name && words.iter().all(|word| NAMES.contains(word))
 }
 
+/// True for a path such as `/run/secrets/s3`. A key in Base64 can begin with a slash, too.
+pub(super) fn is_path(text: &str) -> bool {
+    const DIRECTORIES: [&str; 6] = ["/etc/", "/mnt/", "/opt/", "/run/", "/usr/", "/var/"];
+
+    let is_plain = !text.contains([' ', '=', '+']);
+    is_plain && DIRECTORIES.iter().any(|start| text.starts_with(start))
+}
+
 /// Words of which the passwords of test servers consist: `minioadmin`, `icebergpassword`, `admin123`.
 const TEST_WORDS: [&str; 31] = [
     "admin",

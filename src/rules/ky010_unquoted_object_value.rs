@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::NoteKind;
-use crate::config::manifest::FaultKind;
+use crate::config::manifest::{FaultKind, OldOperator};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -20,7 +20,7 @@ The custom resource definition (CRD) wants a text. `kubectl apply` fails with `m
 
 The Flink Kubernetes operator accepts other values from 1.13 on, so this is only an info there. It is a warning if a
 recursive search finds that the project installs an older operator: the highest version in names such as
-`flink-kubernetes-operator-1.8.0` counts. For a FlinkCluster, it is an error. It also is for a variable: each version of
+`flink-kubernetes-operator-1.8.0` counts, and so does a copy of the CRD. For a FlinkCluster, it is an error. It also is for a variable: each version of
 Kubernetes refuses the whole object.
 
 ## Example
@@ -49,8 +49,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         .as_ref()
         .map(|object| object.kind.as_str());
     let operator = subject.target.started.operator_that_needs_quotes;
-    let of_old_operator = operator.map(|(major, minor)| {
-        format!("this value needs quotes for version {major}.{minor} of the Flink Kubernetes operator, which this project installs: the API server refuses the object")
+    let of_old_operator = operator.map(|operator| {
+        let reader = match operator {
+            OldOperator::Version((major, minor)) => format!("version {major}.{minor} of the Flink Kubernetes operator, which this project installs"),
+            OldOperator::Crd => "the CRD in this project".to_owned(),
+        };
+        format!("this value needs quotes for {reader}: the API server refuses the object")
     });
     let (severity, message) = match (kind, &of_old_operator) {
         (Some("FlinkCluster"), _) => (

@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 `metrics.reporter.NAME.class` without `metrics.reporter.NAME.factory.class`, and a `factory.class` that names the reporter
-itself.
+itself. The rule also reports one of Flink's factories under another key, such as `class` or `factory`.
 
 With a compose file, a reporter for Prometheus is an info if nothing else in the repository names Prometheus.
 
@@ -33,7 +33,7 @@ metrics.reporter.prom.factory.class: org.apache.flink.metrics.prometheus.Prometh
 ```
 
 ## Flink versions
-1.17 and later. If the Flink version is not known, this is only an info. A wrong `factory.class` is a warning in all versions.",
+1.17 and later. If the Flink version is not known, this is only an info. The other mistakes are warnings in all versions.",
     check: Check::Config(check),
 };
 
@@ -42,6 +42,7 @@ const FLINK_PACKAGE: &str = "org.apache.flink.metrics.";
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_factories(subject, findings);
+    check_factory_keys(subject, findings);
 
     if subject.version() < Version::V1_17 {
         return;
@@ -56,7 +57,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let Some(factory_key) = factory_key(&entry.key) else {
             continue;
         };
-        if subject.config.get(&factory_key).is_some() {
+        if subject.config.get(&factory_key).is_some() || names_factory(entry) {
             continue;
         }
 
@@ -104,6 +105,41 @@ fn check_factories(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 .help(format!("write `{class}Factory`"));
         }
     }
+}
+
+/// Reports each of Flink's factories that stands under another key than `factory.class`.
+fn check_factory_keys(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for entry in subject.config.effective() {
+        let option = entry.key.strip_prefix("metrics.reporter.");
+        let name = option.and_then(|option| Some(option.split_once('.')?.0));
+        let Some(name) = name.filter(|_| names_factory(entry)) else {
+            continue;
+        };
+
+        // `metrics.reporter.factory.class` lacks the name of the reporter.
+        let name = if name == "factory" { "main" } else { name };
+        let key = format!("metrics.reporter.{name}.factory.class");
+        let class = subject
+            .config
+            .get(&format!("metrics.reporter.{name}.class"));
+        let has_class = class.is_some_and(|class| !names_factory(class));
+        if has_class || subject.config.get(&key).is_some() {
+            continue;
+        }
+
+        let message =
+            "Flink does not look for a factory under this key: the reporter does not start";
+        let help = format!("write `{key}`");
+        findings
+            .entry(Severity::Warning, entry, message)
+            .help(help.clone())
+            .fix(help, false, rename(subject, entry, &key));
+    }
+}
+
+fn names_factory(entry: &Entry) -> bool {
+    let text = entry.text();
+    text.starts_with(FLINK_PACKAGE) && text.trim().ends_with("ReporterFactory")
 }
 
 /// `metrics.reporter.prom.factory.class` for `metrics.reporter.prom.class`.

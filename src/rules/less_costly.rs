@@ -4,7 +4,7 @@
 use super::ky006_example_secrets::is_compose_file;
 use super::subject::Subject;
 use crate::config::Entry;
-use crate::config::manifest::FaultKind;
+use crate::config::manifest::{FaultKind, Object};
 use crate::config::masters::is_loopback;
 use crate::flink::ha::HaMode;
 use crate::flink::options;
@@ -37,6 +37,9 @@ const ABOUT_CONTAINERS: [&str; 9] = [
 /// Rules about the volume with the checkpoints.
 pub(super) const ABOUT_VOLUMES: [&str; 3] = ["CP010", "CP011", LOCAL_DIRECTORY];
 
+/// Rules about state that a job loses with its pod.
+const ABOUT_LOST_STATE: [&str; 3] = ["HA027", "HA029", LOCAL_DIRECTORY];
+
 pub(super) fn soften(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
     let started = &subject.target.started;
     let is_unread = started
@@ -56,6 +59,7 @@ pub(super) fn soften(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
     soften_leftovers(subject, findings);
     soften_unused_checkpoints(subject, findings);
     soften_old_sizes(subject, findings);
+    soften_example_job(subject, findings);
 
     let is_sample = started.is_sample();
     // A user who names an example wants to start it. A search also finds examples that are kept as patterns.
@@ -135,6 +139,26 @@ fn soften_old_sizes(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
 
     for finding in findings.iter_mut().filter(|f| is_old && f.rule == "KY008") {
         make_info(finding, "the file seems to be for Flink 1.9 or older");
+    }
+}
+
+/// Makes infos of the findings about lost state, if the job is one of the examples in Flink's image.
+fn soften_example_job(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
+    let jar = subject
+        .flink_deployment()
+        .and_then(|job| job.jar_uri.as_ref());
+    // Somebody who turns high availability on wants to see the job come back.
+    let is_example = jar.is_some_and(|jar| jar.text.starts_with("local:///opt/flink/examples/"))
+        && !subject.settings.ha.mode.value.is_active()
+        && subject
+            .flink_deployment()
+            .and_then(Object::meant_upgrade_mode)
+            .is_none_or(|mode| mode == "stateless");
+
+    for finding in findings {
+        if is_example && ABOUT_LOST_STATE.contains(&finding.rule) {
+            make_info(finding, "the job is an example of Flink");
+        }
     }
 }
 

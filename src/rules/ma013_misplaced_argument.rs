@@ -22,6 +22,7 @@ The arguments of containers in a manifest or compose file.
   session cluster, which ignores `--job-classname` and `--fromSavepoint`.
 - Behind `jobmanager` and `taskmanager`, `key=value` without `-D` sets no option. Only Flink's own image is checked for
   this, because the script of another image can read such arguments.
+- In a compose file, a volume such as `./jars:/opt/flink/usrlib` becomes an argument if the line `volumes:` is missing.
 
 ## Why it matters
 With `--fromSavepoint` behind the first argument of the job, the job starts without its state, and without a message.
@@ -176,6 +177,12 @@ fn lost_message(argument: &LostArgument) -> LostMessage {
             },
         },
         LostArgument::WithoutFlag { key, effect } => without_flag_message(key, *effect),
+        LostArgument::Volume => LostMessage {
+            severity: Severity::Warning,
+            message: "this volume is an argument of the command: Docker does not mount it"
+                .to_owned(),
+            help: "write a line with `volumes:` in front of it".to_owned(),
+        },
         LostArgument::NoJob { option } => LostMessage {
             severity: Severity::Warning,
             message: format!(

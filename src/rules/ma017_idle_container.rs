@@ -19,11 +19,13 @@ The commands of containers with an image of the Flink project:
 - `jobmanager.sh start` and `start-cluster.sh`: they start a process in the background and end, and the container with
   them.
 - `jobmanager`, `taskmanager` or such a script as the last command of `bash -c`.
-- A word that the start script does not know, such as `sql-client` or `webclient`.
+- A word that the start script does not know, such as `sql-client`, `run` or `webclient`.
+- A script that a compose file mounts and starts, but that the Git repository does not have.
 - `apt-get` in the `command` of a compose file. From Flink 1.13 on, the start script runs each command as the user `flink`.
 - `standalone-job` in a compose file, if the service mounts nothing into `usrlib` or `lib`, and names no jar.
 - A directory beside a compose file that is mounted at `/opt/flink/lib`, and has jars, but none of Flink's own, or that the
   Git repository does not have. The rule is silent if `.gitignore` hides jars, or if a script can copy Flink's jars there.
+- An `emptyDir` at `/opt/flink/lib` of a pod, if its init containers only download single jars with an image such as `busybox`.
 
 ## Why it matters
 The container exits at once, or is restarted again and again.
@@ -55,6 +57,16 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 ),
                 "mount the directory below Flink's own, for example at /opt/flink/lib/extra",
                 "the same volume",
+            ),
+            FaultKind::EmptyLib => (
+                "this volume hides the jars in /opt/flink/lib, and nothing copies them into it: Flink does not start".to_owned(),
+                "mount each further jar by itself with `subPath`, or the volume at /opt/flink/lib/extra",
+                "the same volume",
+            ),
+            FaultKind::MissingProgram { source } => (
+                format!("this program is mounted from {source}, which does not exist: the container does not start"),
+                "add the file to the repository, or correct the path in `volumes`",
+                "the same program",
             ),
             FaultKind::NeedsRoot { command } => (
                 format!(

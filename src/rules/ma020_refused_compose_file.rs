@@ -1,7 +1,7 @@
 //! MA020: Docker Compose refuses the whole file.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, Refusal};
+use crate::config::manifest::{FaultKind, ImageFault, Refusal};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -18,12 +18,15 @@ Compose files that start Flink:
 - `ports`, `volumes`, `environment` or a similar key is empty, or has a single value instead of a list.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`.
+- A variable is written as for Spring or a shell, such as `${PORT:8081}`, or has a blank in front of its `=`.
 - `container_name` is set for a service with several containers, or for two services.
 - A process of Flink and another service publish the same port of the host. This is a warning: Compose starts the other services.
 - The directory in `build`, its Dockerfile, or a script or configuration that the Dockerfile copies does not exist. This is only
-  checked in a Git repository, and only if Git does not ignore the file and no script or template creates it.
+  checked in a Git repository, and only if Git does not ignore the file and no script or template creates it. A path
+  that exists from the root of the repository is accepted, because `--project-directory` can make paths start there.
 - A Dockerfile has no `FROM`, or adds the user or group `flink` to Flink's image, which has both.
-- The tag of Flink's image names a version of Java or Scala that the Flink version does not have, such as `1.17-java17`.
+- The tag of Flink's image names a version of Java or Scala that the Flink version does not have, such as `1.17-java17`,
+  or a patch release that does not exist, such as `1.18.3`.
 
 The rule reports the first double key or missing name. `docker compose -f` can merge files, so the rule is silent about
 a missing name in an override file, and if another YAML file in the same directory or the one above defines the name. The rule still
@@ -50,7 +53,8 @@ volumes:
 ```
 
 ## Flink versions
-All. Tested with Docker Compose 2. Its predecessor `docker-compose` 1 accepts a key that stands twice.",
+All. Tested with Docker Compose 2. Its predecessor `docker-compose` 1 accepts a key that stands twice. Version 5.5
+refuses a blank in front of the `=`; version 2.29 makes it a part of the name.",
     check: Check::Config(check),
 };
 
@@ -93,43 +97,62 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             ),
             "delete `container_name`: the containers get names of their own".to_owned(),
         ),
+        Refusal::BlankBehindName => (
+            "a blank stands in front of the `=`: Docker Compose 5 refuses the file"
+                .to_owned(),
+            "remove the blanks around the `=`".to_owned(),
+        ),
+        Refusal::ForeignSyntax { name } => (
+            format!("the variable {name} has a syntax that Docker Compose does not know: it refuses the file"),
+            "write `:-` in front of a default value, or `$${` to leave the variable to the container".to_owned(),
+        ),
         Refusal::SharedPort { port, services } => port_message_and_help(*port, services),
-        Refusal::NoBase { path } => (
+        Refusal::Undefined {
+            service,
+            section,
+            name,
+        } => undefined_message_and_help(service, section, name),
+        Refusal::Image(fault) => image_message_and_help(fault),
+    }
+}
+
+fn image_message_and_help(fault: &ImageFault) -> (String, String) {
+    match fault {
+        ImageFault::NoBase { path } => (
             format!("{path} has no `FROM`: Docker Compose cannot build the image"),
             "begin the Dockerfile with `FROM` and the image of Flink".to_owned(),
         ),
-        Refusal::MissingContext { directory } => (
+        ImageFault::MissingContext { directory } => (
             format!(
                 "the directory {directory} does not exist: Docker Compose cannot build the image"
             ),
             "name the directory with the Dockerfile".to_owned(),
         ),
-        Refusal::MissingDockerfile { path } => (
+        ImageFault::MissingDockerfile { path } => (
             format!("{path} does not exist: Docker Compose cannot build the image"),
             "correct `dockerfile`, whose path begins in the directory `context`".to_owned(),
         ),
-        Refusal::MissingCopy { source } => (
+        ImageFault::MissingCopy { source } => (
             format!(
                 "the Dockerfile copies {source}, which does not exist: Docker Compose cannot build the image"
             ),
             "correct the path, which begins in the directory `context` and cannot leave it"
                 .to_owned(),
         ),
-        Refusal::ExistingUser { program } => (
+        ImageFault::ExistingUser { program } => (
             format!(
                 "the Dockerfile adds flink with {program}, but Flink's image has this name already: Docker Compose cannot build the image"
             ),
             "delete the commands that add the user and the group flink".to_owned(),
         ),
-        Refusal::UnpublishedTag { image, part } => (
+        ImageFault::UnpublishedTag { image, part } => (
             format!("the Flink project does not publish `{image}`: Docker cannot pull the image"),
             format!("remove -{part} from the tag, or use a Flink version that supports it"),
         ),
-        Refusal::Undefined {
-            service,
-            section,
-            name,
-        } => undefined_message_and_help(service, section, name),
+        ImageFault::UnpublishedRelease { image, last } => (
+            format!("the Flink project does not publish `{image}`: Docker cannot pull the image"),
+            format!("use {last}, the last release of this Flink version"),
+        ),
     }
 }
 

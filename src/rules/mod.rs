@@ -138,8 +138,10 @@ mod ma019_closed_probe_port;
 mod ma020_refused_compose_file;
 mod ma021_removed_api_version;
 mod ma022_no_task_manager;
+mod ma023_old_connector;
 mod merged_findings;
 mod misread;
+pub mod mitigations;
 mod nearest;
 mod old_files;
 mod on_kubernetes;
@@ -187,7 +189,6 @@ mod st019_unknown_upgrade;
 mod store;
 mod subject;
 mod unread_options;
-pub mod unused_features;
 mod weaken;
 mod workloads;
 mod wrapped_values;
@@ -382,6 +383,7 @@ pub static RULES: &[&Rule] = &[
     &ma020_refused_compose_file::RULE,
     &ma021_removed_api_version::RULE,
     &ma022_no_task_manager::RULE,
+    &ma023_old_connector::RULE,
     &rs001_disabled_restart::RULE,
     &rs002_implicit_strategy::RULE,
     &rs003_no_default_restart::RULE,

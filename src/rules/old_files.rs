@@ -12,19 +12,20 @@ use crate::report::Diagnostic;
 pub(super) fn find_old_option<'a>(subject: &Subject<'a>) -> Option<&'a Entry> {
     let config = subject.config;
     let is_set = |keys: &[&str]| keys.iter().any(|key| config.get(key).is_some());
-    let has_new_options = is_set(&[
-        "rest.port",
+    let has_new_sizes = is_set(&[
         "jobmanager.memory.process.size",
         "taskmanager.memory.process.size",
         "taskmanager.memory.flink.size",
     ]);
     let is_old = !subject.is_release_sure()
-        && !has_new_options
+        && !has_new_sizes
         && is_set(&["jobmanager.heap.mb", "taskmanager.heap.mb"]);
-    let mut old_options = ["jobmanager.web.port", "taskmanager.memory.fraction"].into_iter();
-    old_options
-        .find_map(|key| config.get(key))
-        .filter(|_| is_old)
+
+    // `rest.port` came with 1.5.
+    let web_port = config.get("jobmanager.web.port");
+    let web_port = web_port.filter(|_| !is_set(&["rest.port"]));
+    let old_option = web_port.or_else(|| config.get("taskmanager.memory.fraction"));
+    old_option.filter(|_| is_old)
 }
 
 /// Removes findings about options if the file is for a version that fctl does not know.

@@ -22,7 +22,17 @@ const INSTALLING_WORDS: [&str; 8] = [
 /// Behind these words, a small number can also be a version of Flink, or the oldest one that works.
 const KUBERNETES_WORDS: [&str; 3] = ["k8s", "kubectl", "kubernetes"];
 
-/// How scripts and jobs turn checkpoints on.
+/// How a job chooses the cluster on which it runs.
+const CLUSTER_TEXTS: [&str; 5] = [
+    "createremoteenvironment",
+    "execution.target",
+    "jobmanager.rpc.address",
+    "rest.address",
+    "restoptions.address",
+];
+
+/// Words that can turn checkpoints on, also as the name of a variable in a script. Their absence is the
+/// sign, so the list is wider than that of the calls in `job_code.rs`.
 const CHECKPOINT_TEXTS: [&str; 6] = [
     "checkpoint_interval",
     "checkpointing.interval",
@@ -79,6 +89,8 @@ pub struct RepositoryUse {
 pub(super) enum Sign {
     /// A script or a job turns checkpoints on.
     Checkpoints,
+    /// The code of a job says where it runs.
+    ClusterInJob,
     /// The code of a job.
     Job,
     /// A job can have a type that Kryo serialises.
@@ -197,7 +209,11 @@ fn signs_of_code(extension: &str, text: &str) -> impl Iterator<Item = Sign> {
         "kt" | "scala" => true,
         _ => false,
     };
-    present([(Sign::Job, is_job), (Sign::Kryo, has_kryo_type)])
+    present([
+        (Sign::Job, is_job),
+        (Sign::Kryo, has_kryo_type),
+        (Sign::ClusterInJob, contains_any(text, &CLUSTER_TEXTS)),
+    ])
 }
 
 fn signs_of_page(text: &str) -> impl Iterator<Item = Sign> {

@@ -1,4 +1,4 @@
-//! XF009: a TaskManager has no address of its JobManager, or a wrong one.
+//! XF009: a TaskManager or a client has no address of its JobManager, or a wrong one.
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::FaultKind;
@@ -26,6 +26,9 @@ is merged with another one. A TaskManager with `network_mode: host` cannot resol
 because the host can know the name.
 
 `jobmanager start-foreground` is a wrong address, too: `jobmanager.sh` takes the second word for the name of the host.
+
+A service that runs `flink run` or `sql-client.sh` needs an address, too. It gets a warning if it has no configuration, no
+variable of Flink and no argument such as `-m`. That is an info if a job of the repository can name its cluster itself.
 
 ## Why it matters
 Without an address, the start script of the image writes the name of the container itself into the configuration. The
@@ -57,6 +60,8 @@ fn uses_addresses(subject: &Subject<'_>) -> bool {
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    check_clients(subject, findings);
+
     for fault in &subject.target.started.faults {
         let mut severity = Severity::Error;
         let (message, help) = match &fault.kind {
@@ -116,5 +121,30 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .key("jobmanager.rpc.address")
             .help(help)
             .also(others, "the same here");
+    }
+}
+
+fn check_clients(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        let FaultKind::ClientWithoutAddress {
+            service,
+            is_for_sql,
+        } = &fault.kind
+        else {
+            continue;
+        };
+        let help = if *is_for_sql {
+            format!(
+                "set `rest.address: {service}` in FLINK_PROPERTIES; an `entrypoint` replaces the script that reads this variable"
+            )
+        } else {
+            format!("add `-m {service}:8081` behind `flink run`")
+        };
+        let message = "this client has no address of the JobManager and calls its own container: it submits no job";
+        findings
+            .at(Severity::Warning, fault.place, message)
+            .key("rest.address")
+            .also(fault.other_places.iter().copied(), "the same here")
+            .help(help);
     }
 }

@@ -53,17 +53,19 @@ pub(super) fn root_volumes(service: &ComposeService, image: Option<&BuiltImage>)
 /// True if the start script runs Flink, and no earlier command changes who owns a directory.
 fn keeps_owners(service: &ComposeService, image: Option<&BuiltImage>) -> bool {
     let process = service.process.as_ref();
-    if process.is_some_and(|process| !process.is_prepared) {
+    let line = service.variables.command.join(" ");
+    let skips_start_script = line.contains(".sh start");
+    if process.is_some_and(|process| !process.is_prepared) && !skips_start_script {
         return true;
     }
 
-    let line = service.variables.command.join(" ");
     let name = image.map(|image| &image.base).or(service.image.as_ref());
     let version = name.and_then(|name| ImageVersion::of(name));
     let runs_all_as_flink = !service.variables.has_entrypoint
         && !line.contains("sudo")
         && version.is_some_and(|version| version.runs_commands_as_flink());
-    runs_all_as_flink || process.is_some() && !contains_any(&line, &OWNER_PROGRAMS)
+    runs_all_as_flink
+        || process.is_some() && !skips_start_script && !contains_any(&line, &OWNER_PROGRAMS)
 }
 
 /// The Flink version of an image: that of the image below it, or the one that it downloads.

@@ -1,6 +1,8 @@
 //! Reads a chart of Helm on this machine: its default values and its templates.
 
 use super::assessed::LoadedConfig;
+use super::chart_files::{chart_of_template, is_subchart};
+use super::containers::read_text;
 use super::file_text::{FileText, LoadedConfigs};
 use super::values_file::ValuesFile;
 use crate::config::helm::chart::{ChartTemplates, UnreadValues};
@@ -32,13 +34,8 @@ pub(super) struct LocalChart {
 impl LocalChart {
     /// `None` if there is no chart in the directory, or if the files must not be read.
     pub(super) fn read(directory: &Path, bounds: &Bounds) -> Option<Self> {
-        let description = bounds.read_beside(&directory.join("Chart.yaml"))?.ok()?;
-        let description = decode::decode_text(&description).text;
+        bounds.read_beside(&directory.join("Chart.yaml"))?.ok()?;
         let values = bounds.read_beside(&directory.join("values.yaml"));
-        let has_others = has_dependencies(&description)
-            || ["charts", "requirements.yaml"]
-                .iter()
-                .any(|name| directory.join(name).exists());
         let texts = read_template_texts(&directory.join("templates"), bounds);
 
         Some(Self {
@@ -48,7 +45,7 @@ impl LocalChart {
                 None => None,
             },
             templates: texts
-                .filter(|_| !has_others)
+                .filter(|_| !uses_other_charts(directory))
                 .map(|texts| Arc::new(read_templates(&texts))),
         })
     }
@@ -98,6 +95,14 @@ impl LocalChart {
 
 fn is_chart_value(inner: &EmbeddedConfig) -> bool {
     inner.object.is_none() && inner.form != Form::Appended
+}
+
+/// True if a chart has subcharts or dependencies, or if fctl cannot know.
+pub(super) fn uses_other_charts(directory: &Path) -> bool {
+    let mut names = ["charts", "requirements.yaml"].into_iter();
+    let description = read_text(&directory.join("Chart.yaml"));
+    description.is_none_or(|text| has_dependencies(&text))
+        || names.any(|name| directory.join(name).exists())
 }
 
 fn has_dependencies(description: &str) -> bool {
@@ -201,25 +206,18 @@ fn read_chart_image(text: &FileText<'_>) -> Option<ImageVersion> {
 fn find_chart(text: &FileText<'_>) -> Option<(PathBuf, String)> {
     let bounds = &text.file.bounds;
     let path = bounds.real_path(text.path.as_deref()?)?;
-    let templates = path
-        .ancestors()
-        .find(|level| level.ends_with("templates"))?;
-    let chart = templates.parent()?;
+    let chart = chart_of_template(&path)?;
     bounds.read_beside(&chart.join("Chart.yaml"))?.ok()?;
 
     // The chart around this one can replace each value.
-    let is_subchart = chart
-        .ancestors()
-        .nth(2)
-        .is_some_and(|outer| outer.join("Chart.yaml").exists());
     let values = bounds
         .read_beside(&chart.join("values.yaml"))
         .and_then(Result::ok);
     let values = values
-        .filter(|bytes| !is_subchart && bytes.len() <= MOST_TEMPLATE_BYTES)
+        .filter(|bytes| !is_subchart(chart) && bytes.len() <= MOST_TEMPLATE_BYTES)
         .unwrap_or_default();
     let values = decode::decode_text(&values).text.into_owned();
-    Some((templates.to_owned(), values))
+    Some((chart.join("templates"), values))
 }
 
 /// Notes which configurations in a file with values are read by no template of the chart beside it.

@@ -5,7 +5,7 @@ use super::containers::read_text;
 use super::files_around::is_yaml;
 use super::project_files::ProjectFiles;
 use crate::config::Source;
-use crate::config::helm::render::UNKNOWN_VALUE;
+use crate::config::helm::render::{ChartFiles, UNKNOWN_VALUE};
 use crate::config::helm::template_lines::MOST_TEMPLATE_BYTES;
 use crate::io::Bounds;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -21,6 +21,39 @@ const INSERTED_EXTENSIONS: [&str; 7] =
 
 /// A file with its path in the chart: `templates/service.yaml`.
 pub(super) type ChartFile = (String, Source);
+
+/// The files of a chart, and all of them as one text.
+pub(super) struct JoinedChart {
+    pub(super) files: Vec<ChartFile>,
+    pub(super) joined: Source,
+}
+
+impl JoinedChart {
+    pub(super) fn new(files: Vec<ChartFile>) -> Self {
+        let sources: Vec<Source> = files.iter().map(|(_, file)| file.clone()).collect();
+        let joined = Source::joined("", &sources);
+        Self { files, joined }
+    }
+
+    pub(super) fn for_renderer(&self) -> ChartFiles<'_> {
+        let paths = self.files.iter().map(|(path, _)| path.as_str());
+        ChartFiles {
+            joined: &self.joined,
+            files: paths.zip(self.joined.joined_spans()).collect(),
+        }
+    }
+}
+
+/// The directory above `templates`. `None` for a file that is not below such a directory.
+pub(super) fn chart_of_template(path: &Path) -> Option<&Path> {
+    let mut levels = path.ancestors();
+    levels.find(|level| level.ends_with("templates"))?.parent()
+}
+
+/// True for a chart in the directory `charts` of another one.
+pub(super) fn is_subchart(chart: &Path) -> bool {
+    chart.join("../../Chart.yaml").exists()
+}
 
 /// `None` for a chart that is not about Flink, is too large, or cannot be read.
 pub(super) fn read_chart_files(chart: &Path, bounds: &Bounds) -> Option<Vec<ChartFile>> {
@@ -94,18 +127,13 @@ fn has_linked_file(chart: &Path) -> bool {
 /// The values of the chart around a subchart, if there are any. `None` if fctl cannot know which
 /// values the subchart gets.
 fn read_outer_values(chart: &Path, bounds: &Bounds) -> Option<Vec<ChartFile>> {
-    let real_path = chart.join(".").canonicalize().ok()?;
-    let is_chart = |level: usize| {
-        let directory = real_path.ancestors().nth(level);
-        directory.is_some_and(|directory| directory.join("Chart.yaml").exists())
-    };
-    if !is_chart(2) {
+    if !is_subchart(chart) {
         return Some(Vec::new());
     }
 
     let outer = chart.ancestors().nth(2)?;
     let description = read_source(&outer.join("Chart.yaml"), bounds)?;
-    if is_chart(4) || description.text.contains("alias:") {
+    if is_subchart(outer) || description.text.contains("alias:") {
         return None;
     }
     let path = outer.join("values.yaml");

@@ -2,7 +2,7 @@
 
 use super::containers::{read_text, services_of};
 use super::env_file::published_secret;
-use super::failing_build::check_builds;
+use super::failing_build::{check_builds, is_missing_context, is_missing_program};
 use super::file_text::FileText;
 use super::files_around::{
     any_file_around, is_created_by_docker, is_never_created, is_script, is_used_alone, is_yaml,
@@ -14,7 +14,8 @@ use super::replaced_script::{add_replaced_scripts, dockerfile_program};
 use super::s3_server::missing_s3_option;
 use super::service_directories::unwritable_directories;
 use crate::config::manifest::{
-    ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageVersion, Manifest, Refusal,
+    ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault, ImageVersion,
+    Manifest, Refusal,
 };
 use crate::flink::Version;
 use crate::io::{Bounds, ConfigFile};
@@ -35,43 +36,9 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         let service = fault.built_service.as_deref();
         service.is_none_or(|service| is_based_on_flink(text.file, service, &fault.kind))
     };
-    let is_true = |fault: &ContainerFault| match &fault.kind {
-        FaultKind::RefusedFile(Refusal::Undefined { name, .. }) => {
-            path.as_deref().is_some_and(|path| {
-                !is_defined_elsewhere(path, name, bounds) || is_used_alone(path, bounds)
-            })
-        }
-        FaultKind::RefusedFile(Refusal::MissingContext { directory }) => path
-            .as_deref()
-            .is_some_and(|path| is_missing_in_repository(path, directory)),
-        FaultKind::MissingConfigFile { source } => path
-            .as_deref()
-            .is_some_and(|path| is_never_created(path, source, bounds) && !*is_merged),
-        FaultKind::UnwritableDirectory {
-            volume,
-            is_host_directory: true,
-            ..
-        } => path
-            .as_deref()
-            .is_some_and(|path| is_created_by_docker(path, volume, bounds)),
-        FaultKind::NoTaskManager => path
-            .as_deref()
-            .is_some_and(|path| !may_get_task_manager(path, bounds)),
-        FaultKind::HiddenJars { directory } => path
-            .as_deref()
-            .is_some_and(|path| lacks_flink_jars(path, directory, bounds)),
-        FaultKind::UnknownHost { .. } | FaultKind::SeparateNetworks { .. } => {
-            path.is_some() && !*is_merged
-        }
-        FaultKind::NoAddress { service: Some(_) }
-        | FaultKind::RefusedFile(Refusal::WrongType { .. } | Refusal::SharedPort { .. })
-        | FaultKind::NameOnHost { .. }
-        | FaultKind::NoJobJar
-        | FaultKind::NamelessJobManager { .. }
-        | FaultKind::UnknownService { .. } => !*is_merged,
-        _ => path
-            .as_deref()
-            .is_none_or(|path| !repeats_file(text.file, path, fault)),
+    let is_true = |fault: &ContainerFault| match &path {
+        Some(path) => is_confirmed(text.file, path, fault, || *is_merged),
+        None => !needs_files_around(&fault.kind),
     };
 
     complete_services(text.file, manifest, || *is_merged);
@@ -85,6 +52,66 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         // Such a configuration was only made for the faults.
         !(had_faults && inner.started.faults.is_empty() && is_empty(inner))
     });
+}
+
+/// True for the faults that are only sure if the files around a compose file confirm them.
+const fn needs_files_around(kind: &FaultKind) -> bool {
+    matches!(
+        kind,
+        FaultKind::RefusedFile(
+            Refusal::Undefined { .. } | Refusal::Image(ImageFault::MissingContext { .. })
+        ) | FaultKind::MissingProgram { .. }
+            | FaultKind::MissingConfigFile { .. }
+            | FaultKind::UnwritableDirectory {
+                is_host_directory: true,
+                ..
+            }
+            | FaultKind::NoTaskManager
+            | FaultKind::HiddenJars { .. }
+            | FaultKind::UnknownHost { .. }
+            | FaultKind::SeparateNetworks { .. }
+    )
+}
+
+/// False if the files around a compose file refute a fault. `path` is its real path.
+fn is_confirmed(
+    file: &ConfigFile,
+    path: &Path,
+    fault: &ContainerFault,
+    is_merged: impl Fn() -> bool,
+) -> bool {
+    let bounds = &file.bounds;
+    match &fault.kind {
+        FaultKind::RefusedFile(Refusal::Undefined { name, .. }) => {
+            !is_defined_elsewhere(path, name, bounds) || is_used_alone(path, bounds)
+        }
+        FaultKind::RefusedFile(Refusal::Image(ImageFault::MissingContext { directory })) => {
+            is_missing_context(path, directory)
+        }
+        FaultKind::MissingProgram { source } => {
+            is_missing_program(path, source, bounds) && !is_merged()
+        }
+        FaultKind::MissingConfigFile { source } => {
+            is_never_created(path, source, bounds) && !is_merged()
+        }
+        FaultKind::UnwritableDirectory {
+            volume,
+            is_host_directory: true,
+            ..
+        } => is_created_by_docker(path, volume, bounds),
+        FaultKind::NoTaskManager => !may_get_task_manager(path, bounds),
+        FaultKind::HiddenJars { directory } => lacks_flink_jars(path, directory, bounds),
+        FaultKind::UnknownHost { .. }
+        | FaultKind::SeparateNetworks { .. }
+        | FaultKind::NoAddress { service: Some(_) }
+        | FaultKind::RefusedFile(Refusal::WrongType { .. } | Refusal::SharedPort { .. })
+        | FaultKind::NameOnHost { .. }
+        | FaultKind::NoJobJar
+        | FaultKind::ClientWithoutAddress { .. }
+        | FaultKind::NamelessJobManager { .. }
+        | FaultKind::UnknownService { .. } => !is_merged(),
+        _ => !repeats_file(file, path, fault),
+    }
 }
 
 /// Replaces an unchecked fault by what the files of the repository show. `None` if they show nothing.
@@ -270,14 +297,6 @@ fn mentions_task_manager(text: &str) -> bool {
     })
 }
 
-/// True if a directory beside a compose file does not exist, although the whole repository is there. A
-/// copy of single files can lack it.
-fn is_missing_in_repository(path: &Path, directory: &str) -> bool {
-    let is_in_repository = path.ancestors().any(|level| level.join(".git").exists());
-    let parent = path.parent();
-    is_in_repository && parent.is_some_and(|parent| !parent.join(directory).exists())
-}
-
 /// True if a service builds its image from one of the Flink project, and keeps what a fault depends on.
 fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultKind) -> bool {
     let Some(container) = find_service(file, service) else {
@@ -286,6 +305,7 @@ fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultKind) -> boo
     let derived = container.built_image.as_ref().and_then(DerivedImage::of);
     match fault {
         FaultKind::NoAddress { .. }
+        | FaultKind::ClientWithoutAddress { .. }
         | FaultKind::NamelessJobManager { .. }
         | FaultKind::UnknownService { .. }
         | FaultKind::UnknownHost { .. } => {

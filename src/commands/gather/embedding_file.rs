@@ -5,7 +5,7 @@ use super::assessed::LoadOptions;
 use super::file_text::{FileText, LoadedConfigs};
 use super::operator_files::OperatorFiles;
 use super::{account_permissions, chart, compose_checks, files_around, kustomize, related_files};
-use super::{embedded, rendered_chart};
+use super::{embedded, refused_chart, rendered_chart};
 use crate::cli::shared::TargetArgs;
 use crate::config::decode::{self, Encoding};
 use crate::config::manifest::{self, EmbeddedConfig, Form, Manifest, OperatorDefaults};
@@ -49,8 +49,10 @@ pub(super) fn read(
         // It is a config.yaml with invalid YAML. What that means depends on the Flink version.
         manifest.failures.clear();
     }
-    if text.file.by_walk {
-        manifest.report_invalid_yaml();
+    if let Some(fault) = refused_chart::find_fault(text, options) {
+        manifest.report_refused_template(fault, &content);
+    } else if text.file.by_walk {
+        manifest.report_invalid_yaml(&content);
     }
 
     compose_checks::remove_refuted_faults(text, &mut manifest);
@@ -141,7 +143,7 @@ fn describe_operator(text: &FileText<'_>, defaults: OperatorDefaults, configs: &
         if !target.object.as_ref().is_some_and(|o| o.is_deployment()) {
             continue;
         }
-        target.started.operator_that_needs_quotes = project.version_that_needs_quotes();
+        target.started.operator_that_needs_quotes = project.operator_that_needs_quotes();
         let can_be_completed = real_path
             .as_ref()
             .is_some_and(|path| project.can_complete(path));

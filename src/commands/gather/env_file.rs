@@ -23,9 +23,14 @@ pub(super) fn load(
 ) -> Option<LoadedConfig> {
     let directory = file.file.as_deref()?.parent()?;
     let path = directory.join(&env_file.path);
-    let bytes = file.bounds.read_beside(&path)?.ok()?;
-    let decoded = decode::decode_text(&bytes);
-    let read = read_env_file(&decoded.text)?;
+    // An earlier step of a CI job can have written secrets into a file that Git does not track.
+    let text = if file.bounds.is_search() {
+        tracked_text(file, &env_file.path)?
+    } else {
+        let bytes = file.bounds.read_beside(&path)?.ok()?;
+        decode::decode_text(&bytes).text.into_owned()
+    };
+    let read = read_env_file(&text)?;
 
     let version = args
         .named_version()
@@ -46,7 +51,7 @@ pub(super) fn load(
         given: file.given.clone(),
         from: None,
         manifest_part: Some(format!("{}, FLINK_PROPERTIES", env_file.service)),
-        source: Source::new(path.display().to_string(), decoded.text.as_ref()),
+        source: Source::new(path.display().to_string(), text),
         settings: Settings::resolve(&config, target.version, target.distribution),
         config,
         target,
@@ -61,18 +66,20 @@ pub(super) fn load(
 
 /// A secret in an `env_file` that everybody with the repository has. `path` begins at the compose file.
 pub(super) fn published_secret(compose_file: &ConfigFile, path: &str) -> Option<FaultKind> {
+    let mut secret = first_secret(&tracked_text(compose_file, path)?)?;
+    secret.env_file = Some(path.to_owned());
+    Some(FaultKind::SecretVariable(secret))
+}
+
+/// `None` unless Git tracks the file. `path` begins at the compose file.
+fn tracked_text(compose_file: &ConfigFile, path: &str) -> Option<String> {
     let bounds = &compose_file.bounds;
     let given = compose_file.file.as_deref()?.with_file_name(path);
     let real_path = bounds
         .real_path(&given)
         .filter(|_| bounds.contain(&given))?;
-    if !is_tracked(&repository_root(compose_file)?, &real_path)? {
-        return None;
-    }
-
-    let mut secret = first_secret(&read_text(&real_path)?)?;
-    secret.env_file = Some(path.to_owned());
-    Some(FaultKind::SecretVariable(secret))
+    let is_tracked = is_tracked(&repository_root(compose_file)?, &real_path)?;
+    is_tracked.then(|| read_text(&real_path))?
 }
 
 /// True if Git's index names a file. `None` if fctl cannot read the index.

@@ -5,7 +5,9 @@ use super::copy_source::path_in_context;
 use super::directory_names::is_dockerfile_name;
 use super::files_around::is_never_created;
 use super::readers::find_service;
-use crate::config::manifest::{ContainerFault, FaultKind, Refusal, build_failure, file_name};
+use crate::config::manifest::{
+    ContainerFault, FaultKind, ImageFault, Refusal, build_failure, file_name,
+};
 use crate::io::{Bounds, ConfigFile};
 use std::path::Path;
 
@@ -42,7 +44,9 @@ pub(super) fn check_builds(
         // Another compose file can name another Dockerfile.
         if matches!(
             kind,
-            FaultKind::RefusedFile(Refusal::MissingDockerfile { .. } | Refusal::NoBase { .. })
+            FaultKind::RefusedFile(Refusal::Image(
+                ImageFault::MissingDockerfile { .. } | ImageFault::NoBase { .. }
+            ))
         ) && is_merged()
         {
             continue;
@@ -62,18 +66,21 @@ fn failure(container: &DescribedContainer, bounds: &Bounds) -> Option<FaultKind>
         .or_else(|| missing_copy(container, bounds));
     let build = container.build.as_ref();
     let has_unknown_args = build.is_some_and(|build| build.has_unknown_args);
-    refusal.map(FaultKind::RefusedFile).or_else(|| {
+    refusal.map(FaultKind::from).or_else(|| {
         let image = container.built_image.as_ref()?;
         // An argument can change the version of the base and the names of jars.
         build_failure(image).filter(|kind| {
             !has_unknown_args
-                || matches!(kind, FaultKind::RefusedFile(Refusal::ExistingUser { .. }))
+                || matches!(
+                    kind,
+                    FaultKind::RefusedFile(Refusal::Image(ImageFault::ExistingUser { .. }))
+                )
         })
     })
 }
 
 /// A missing context is a fault of its own.
-fn missing_dockerfile(container: &DescribedContainer, bounds: &Bounds) -> Option<Refusal> {
+fn missing_dockerfile(container: &DescribedContainer, bounds: &Bounds) -> Option<ImageFault> {
     let build = container.build.as_ref()?;
     let context = normalized(&container.path.with_file_name(&build.context));
     let is_literal = !build.dockerfile.contains('$') && !build.dockerfile.starts_with('/');
@@ -87,13 +94,14 @@ fn missing_dockerfile(container: &DescribedContainer, bounds: &Bounds) -> Option
     let path = format!("{directory}/{name}");
     let is_missing = !context.join(name.to_lowercase()).exists()
         && !context.join("Containerfile").exists()
-        && !may_have_other_dockerfile(&container.path, &path)
+        && !exists_from_root(&container.path, &path)
+        && !read_text(&container.path).is_some_and(|text| text.contains("extends:"))
         && is_never_created(&container.path, &path, bounds);
-    is_missing.then_some(Refusal::MissingDockerfile { path })
+    is_missing.then_some(ImageFault::MissingDockerfile { path })
 }
 
 /// Reports a Dockerfile that has nothing but comments.
-fn missing_base(container: &DescribedContainer, bounds: &Bounds) -> Option<Refusal> {
+fn missing_base(container: &DescribedContainer, bounds: &Bounds) -> Option<ImageFault> {
     let build = container.build.as_ref()?;
     let path = format!(
         "{}/{}",
@@ -107,19 +115,35 @@ fn missing_base(container: &DescribedContainer, bounds: &Bounds) -> Option<Refus
     let mut lines = text.lines().map(str::trim);
     lines
         .all(|line| line.is_empty() || line.starts_with('#'))
-        .then_some(Refusal::NoBase { path })
+        .then_some(ImageFault::NoBase { path })
 }
 
-/// True if a compose file uses `extends`, or if the path of its Dockerfile exists from the root of the
-/// repository. `--project-directory` and `include` can make paths start there.
-fn may_have_other_dockerfile(compose_file: &Path, dockerfile: &str) -> bool {
-    let mut levels = compose_file.ancestors();
-    let root = levels.find(|level| level.join(".git").exists());
-    let is_in_root = root.is_some_and(|root| {
-        let path = normalized(&root.join(dockerfile));
+/// True if the directory from which a service builds does not exist, although the whole repository is
+/// there. A copy of single files can lack it.
+pub(super) fn is_missing_context(compose_file: &Path, directory: &str) -> bool {
+    git_root(compose_file).is_some()
+        && !compose_file.with_file_name(directory).exists()
+        && !exists_from_root(compose_file, directory)
+}
+
+/// True if a file that a service mounts and starts does not exist, and no build creates it.
+pub(super) fn is_missing_program(compose_file: &Path, source: &str, bounds: &Bounds) -> bool {
+    let mut parts = source.split('/');
+    !parts.any(|part| OUTPUT_DIRECTORIES.contains(&part))
+        && !exists_from_root(compose_file, source)
+        && is_never_created(compose_file, source, bounds)
+}
+
+/// `--project-directory`, `include` and an earlier `-f` can make paths start at the root of the repository.
+fn exists_from_root(compose_file: &Path, relative: &str) -> bool {
+    git_root(compose_file).is_some_and(|root| {
+        let path = normalized(&root.join(relative));
         path.starts_with(root) && path.exists()
-    });
-    is_in_root || read_text(compose_file).is_some_and(|text| text.contains("extends:"))
+    })
+}
+
+fn git_root(path: &Path) -> Option<&Path> {
+    path.ancestors().find(|level| level.join(".git").exists())
 }
 
 /// An empty directory can be a submodule, and a build can create a missing one.
@@ -130,7 +154,7 @@ fn has_files(directory: &Path, bounds: &Bounds) -> bool {
             .is_ok_and(|mut entries| entries.next().is_some())
 }
 
-fn missing_copy(container: &DescribedContainer, bounds: &Bounds) -> Option<Refusal> {
+fn missing_copy(container: &DescribedContainer, bounds: &Bounds) -> Option<ImageFault> {
     let context = &container.build.as_ref()?.context;
     let dockerfile = read_text(container.dockerfile.as_deref()?)?;
     let copies = container.built_image.as_ref()?.copies.iter();
@@ -147,7 +171,7 @@ fn missing_copy(container: &DescribedContainer, bounds: &Bounds) -> Option<Refus
                 .is_some_and(|parent| has_files(parent, bounds))
             && is_never_created(&container.path, &relative, bounds)
     })?;
-    Some(Refusal::MissingCopy {
+    Some(ImageFault::MissingCopy {
         source: source.to_owned(),
     })
 }

@@ -190,7 +190,9 @@ pub(super) fn may_be_merged(path: &Path, bounds: &Bounds) -> bool {
     };
     let merges_it = |text: &str| {
         let joined = text.replace("\\\n", " ");
-        let includes = text.contains("include:") || text.contains("extends:");
+        // A sentence of a page can end with these words, too.
+        let mut keys = text.lines().map(str::trim_start);
+        let includes = keys.any(|key| key.starts_with("include:") || key.starts_with("extends:"));
         let mut lines = joined.lines().filter(|line| line.contains(&*name));
         lines.any(|line| includes || names_several_files(line))
     };

@@ -34,7 +34,23 @@ pub(super) fn old_job_version(path: &Path, bounds: &Bounds) -> Option<(Version, 
         .filter(|_| is_old)
 }
 
+/// Removes the comments of XML, and the lines that begin with `//`.
+fn without_comments(text: &str) -> String {
+    let mut parts = text.split("<!--");
+    let first = parts.next();
+    let behind_comments = parts.filter_map(|part| Some(part.split_once("-->")?.1));
+    let lines = first
+        .into_iter()
+        .chain(behind_comments)
+        .flat_map(str::lines);
+    let code: Vec<&str> = lines
+        .filter(|l| !l.trim_start().starts_with("//"))
+        .collect();
+    code.join("\n")
+}
+
 fn named_version(text: &str) -> Option<NamedVersion> {
+    let text = without_comments(text);
     let mut rests = BEGINNINGS
         .iter()
         .flat_map(|beginning| text.split(beginning).skip(1));

@@ -48,6 +48,7 @@ mod project_files;
 mod project_image;
 pub(crate) mod read_store;
 mod readers;
+mod refused_chart;
 mod related_files;
 mod release;
 mod rendered_chart;

@@ -5,7 +5,7 @@ use super::cache::Cache;
 use super::containers::read_text;
 use super::file_text::FileText;
 use super::files_around::{is_script, is_yaml, operator_versions};
-use crate::config::manifest::{contains_any, file_name};
+use crate::config::manifest::{OldOperator, contains_any, file_name};
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -36,6 +36,10 @@ const NEEDED_OPTIONS: [&str; 5] = [
 pub(super) struct OperatorFiles {
     /// The highest version that a file names.
     version: Option<(u32, u32)>,
+    /// For each copy of the CRD, true if it refuses options that are no texts.
+    crds_want_texts: Vec<bool>,
+    /// True if a script installs the operator's chart, which brings its own CRD.
+    installs_chart: bool,
     /// The directories with a default configuration that has one of the needed options.
     default_directories: HashSet<PathBuf>,
     /// The names of the YAML files that a program mentions which works on a `spec`.
@@ -55,9 +59,17 @@ impl OperatorFiles {
         }
     }
 
-    /// The version of the operator, if it refuses options that are no texts.
-    pub(super) fn version_that_needs_quotes(&self) -> Option<(u32, u32)> {
-        self.version.filter(|found| *found < FIRST_WITH_ANY_VALUES)
+    /// What shows that the operator of the project refuses options that are no texts.
+    pub(super) fn operator_that_needs_quotes(&self) -> Option<OldOperator> {
+        let crds = &self.crds_want_texts;
+        match self.version {
+            _ if crds.contains(&false) => None,
+            Some(version) => {
+                (version < FIRST_WITH_ANY_VALUES).then_some(OldOperator::Version(version))
+            }
+            None if self.installs_chart => None,
+            None => crds.first().map(|_| OldOperator::Crd),
+        }
     }
 
     /// True if a program or a default configuration in another directory can complete the objects
@@ -84,10 +96,16 @@ impl OperatorFiles {
             if room == 0 {
                 // Another file can name a later version.
                 found.version = None;
+                found.crds_want_texts.clear();
                 break;
             }
 
             found.version = found.version.max(operator_versions(&text).max());
+            found
+                .crds_want_texts
+                .extend(crd_wants_texts(&text).filter(|_| is_setup && !is_for_tests(&path)));
+            found.installs_chart |=
+                is_program && text.contains("/flink-kubernetes-operator") && text.contains("helm ");
             if is_setup && has_needed_defaults(&text) {
                 found
                     .default_directories
@@ -99,6 +117,30 @@ impl OperatorFiles {
         }
         found
     }
+}
+
+fn is_for_tests(path: &Path) -> bool {
+    let mut directories = path.iter().rev().take(4);
+    directories.any(|name| {
+        ["test", "testdata", "tests"]
+            .iter()
+            .any(|known| name == *known)
+    })
+}
+
+/// `None` for a file without the CRD of FlinkDeployments.
+fn crd_wants_texts(text: &str) -> Option<bool> {
+    let (_, crd) = text.split_once(" name: flinkdeployments.flink.apache.org")?;
+    let (_, schema) = crd.split_once("openAPIV3Schema:")?;
+    let (_, field) = schema.split_once(" flinkConfiguration:")?;
+
+    // The order of `type: object` and the other keys differs.
+    let words: Vec<&str> = field.split_whitespace().take(5).collect();
+    Some(
+        words
+            .windows(3)
+            .any(|three| three == ["additionalProperties:", "type:", "string"]),
+    )
 }
 
 fn has_needed_defaults(text: &str) -> bool {

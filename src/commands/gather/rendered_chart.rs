@@ -3,13 +3,15 @@
 
 use super::assessed::{LoadOptions, LoadedConfig};
 use super::cache::Cache;
-use super::chart_files::{ChartFile, read_chart_files, read_other_values};
+use super::chart_files::{
+    ChartFile, JoinedChart, chart_of_template, read_chart_files, read_other_values,
+};
 use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
 use super::workload_checks;
 use crate::cli::shared::TargetArgs;
 use crate::config::helm::other_values::OtherValues;
-use crate::config::helm::render::{ChartFiles, RenderedTemplate};
+use crate::config::helm::render::RenderedTemplate;
 use crate::config::manifest::{
     self, EmbeddedConfig, FaultKind, Manifest, ObjectIndex, OperatorDefaults, ServiceFault,
 };
@@ -47,10 +49,7 @@ pub(super) fn load(
     options: LoadOptions,
 ) -> Option<(LoadedConfigs, OperatorDefaults)> {
     let path = text.path.as_deref().filter(|_| options.renders_charts)?;
-    let mut levels = path.ancestors();
-    let directory = levels
-        .find(|level| level.ends_with("templates"))?
-        .parent()?;
+    let directory = chart_of_template(path)?;
     let cached = FlinkChart::cached(directory, &text.file.bounds);
     let chart = Option::as_ref(&cached)?;
     let mut templates = chart.templates.iter();
@@ -126,23 +125,17 @@ impl FlinkChart {
     }
 
     fn read(directory: &Path, bounds: &Bounds) -> Option<Self> {
-        let files = read_chart_files(directory, bounds)?;
-        let sources: Vec<Source> = files.iter().map(|(_, file)| file.clone()).collect();
-        let joined = Source::joined("", &sources);
-        let paths = files.iter().map(|(path, _)| path.as_str());
-        let chart_files = ChartFiles {
-            joined: &joined,
-            files: paths.zip(joined.joined_spans()).collect(),
-        };
-
-        let rendered = chart_files.render()?;
+        let chart = JoinedChart::new(read_chart_files(directory, bounds)?);
+        let rendered = chart.for_renderer().render()?;
         let (manifest, _) = search(rendered.text.as_str());
         if manifest.inner.is_empty() {
             return None;
         }
 
+        let JoinedChart { files, joined } = chart;
         let values_index = files.iter().position(|(path, _)| path == "values.yaml");
-        let values_place = values_index.map_or_else(Span::default, |i| chart_files.files[i].1);
+        let values_place = values_index.and_then(|index| joined.joined_spans().nth(index));
+        let values_place = values_place.unwrap_or_default();
         let mut other_values = OtherValues::default();
         for other in read_other_values(directory, bounds)? {
             other_values.add(&joined.text, values_place, &other.text);
@@ -164,7 +157,7 @@ impl FlinkChart {
         let used_lines = in_values.map(|place| source.position(place.start).line);
 
         Some(Self {
-            report_files: report_files(&sources, &rendering, &manifest),
+            report_files: report_files(&files, &rendering, &manifest),
             used_lines: used_lines.collect(),
             config_starts: manifest.inner.iter().map(config_start).collect(),
             has_other_options: other_values.exist || configures_operator,
@@ -256,7 +249,7 @@ fn entries(manifest: &Manifest) -> impl Iterator<Item = &Entry> {
 }
 
 /// The files of a chart with their own secrets, and with what becomes a secret in `rendered`.
-fn report_files(sources: &[Source], rendering: &Rendering, rendered: &Manifest) -> Vec<File> {
+fn report_files(sources: &[ChartFile], rendering: &Rendering, rendered: &Manifest) -> Vec<File> {
     let mut secrets: Vec<Vec<Entry>> = vec![Vec::new(); sources.len()];
     let all_entries = entries(rendered).chain(&rendered.secrets);
     for entry in all_entries.filter(|entry| entry.secret) {
@@ -269,15 +262,18 @@ fn report_files(sources: &[Source], rendering: &Rendering, rendered: &Manifest) 
         }
     }
 
-    let files = sources.iter().zip(secrets).map(|(source, mut secrets)| {
-        let own = manifest::find(&source.text);
-        secrets.extend(entries(&own).chain(&own.secrets).cloned());
-        let config = Config {
-            entries: secrets,
-            notes: Vec::new(),
-            load: Load::Ok,
-        };
-        File::new(source, &config)
-    });
+    let files = sources
+        .iter()
+        .zip(secrets)
+        .map(|((_, source), mut secrets)| {
+            let own = manifest::find(&source.text);
+            secrets.extend(entries(&own).chain(&own.secrets).cloned());
+            let config = Config {
+                entries: secrets,
+                notes: Vec::new(),
+                load: Load::Ok,
+            };
+            File::new(source, &config)
+        });
     files.collect()
 }

@@ -42,7 +42,7 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
 
     let is_true = |fault: &ContainerFault| match &fault.kind {
         FaultKind::Workload(fault) if !fault.rests_on_missing() => true,
-        FaultKind::Workload(_) if *is_patch => false,
+        FaultKind::Workload(_) | FaultKind::EmptyLib if *is_patch => false,
         // The base has the command.
         FaultKind::NothingRuns { command, .. } if command.is_empty() => !*is_patch,
         FaultKind::Workload(WorkloadFault::MissingKey { key, .. }) => !project

@@ -21,7 +21,7 @@ use crate::flink::{ClusterIdentity, Version};
 use crate::io::{self, Beside, ConfigFile};
 use crate::report::folded::Notes;
 use crate::report::{Diagnostic, File, Format, RenderedFindings, Report, Severity, Style, json};
-use crate::rules::unused_features::soften_unused;
+use crate::rules::mitigations::soften_by_repository;
 use crate::rules::{self, MergeContext, RULES, Selection, Subject};
 use std::collections::{BTreeMap, HashMap};
 use std::path::{Path, PathBuf};
@@ -494,7 +494,7 @@ pub(crate) fn findings(
         fixable: loaded.offsets_match && loaded.source.name != "<stdin>",
     };
     let mut findings = rules::run(&subject, selection);
-    soften_unused(&subject, &mut findings, || loaded.repository_use());
+    soften_by_repository(&subject, &mut findings, || loaded.repository_use());
     if loaded.source.is_rendered() {
         rendered::remove_uncertain(&loaded.source, &mut findings);
     }

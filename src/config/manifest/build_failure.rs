@@ -2,21 +2,23 @@
 //! of its Dockerfile show it.
 
 use super::called_script::file_name;
-use super::container_fault::{FaultKind, Refusal};
+use super::container_fault::{FaultKind, ImageFault};
 use super::image::{ImageVersion, minor_release};
-use super::plugin_jar::absent_copied_jar;
+use super::plugin_jar::{absent_copied_jar, exceeded_release};
 use super::process::ImageMaker;
 use super::template::contains_any;
 use super::workload::image_maker;
 use crate::config::dockerfile::BuiltImage;
 
-/// Why a Dockerfile that is based on an image of the Flink project cannot be built.
+/// Why a Dockerfile that is based on an image of the Flink project cannot be built, or gives an image
+/// whose jobs fail.
 pub fn build_failure(image: &BuiltImage) -> Option<FaultKind> {
     let base = official_version(&image.base)?;
     let refusal = unpublished_tag(&image.base).or_else(|| existing_user(image));
     refusal
-        .map(FaultKind::RefusedFile)
+        .map(FaultKind::from)
         .or_else(|| absent_jar(image, &base))
+        .or_else(|| old_connector(image, &base))
 }
 
 fn official_version(image: &str) -> Option<ImageVersion> {
@@ -24,10 +26,15 @@ fn official_version(image: &str) -> Option<ImageVersion> {
     version.filter(|_| image_maker(image) == Some(ImageMaker::Flink))
 }
 
-/// Reports a tag with a version of Java or Scala that flink-docker never had for this Flink version.
-pub(super) fn unpublished_tag(image: &str) -> Option<Refusal> {
+/// Reports a tag with a patch release, or a version of Java or Scala, that flink-docker never had.
+pub(super) fn unpublished_tag(image: &str) -> Option<ImageFault> {
     let version = official_version(image).filter(|_| !image.contains(['$', '@']))?;
     let release = minor_release(&version.release)?;
+    if let Some(last) = exceeded_release(&version.release) {
+        let image = version.image;
+        return Some(ImageFault::UnpublishedRelease { image, last });
+    }
+
     let is_unpublished = |part: &&str| match *part {
         "java17" => release < (1, 18),
         "java21" => release < (1, 20),
@@ -38,14 +45,14 @@ pub(super) fn unpublished_tag(image: &str) -> Option<Refusal> {
     };
 
     let part = version.image.split('-').find(is_unpublished)?;
-    Some(Refusal::UnpublishedTag {
+    Some(ImageFault::UnpublishedTag {
         image: version.image.clone(),
         part: part.to_owned(),
     })
 }
 
 /// Reports a command that adds the user or the group `flink`, which the base has.
-fn existing_user(image: &BuiltImage) -> Option<Refusal> {
+fn existing_user(image: &BuiltImage) -> Option<ImageFault> {
     /// Programs that can remove or rename a user or a group.
     const REMOVING_PROGRAMS: [&str; 6] = [
         "delgroup", "deluser", "groupdel", "groupmod", "userdel", "usermod",
@@ -67,7 +74,7 @@ fn existing_user(image: &BuiltImage) -> Option<Refusal> {
             *option == "--force" || !option.starts_with("--") && option.contains('f')
         });
         let is_allowed = is_group || *program == "groupadd" && is_forced;
-        (!is_allowed).then(|| Refusal::ExistingUser {
+        (!is_allowed).then(|| ImageFault::ExistingUser {
             program: (*program).to_owned(),
         })
     })
@@ -103,5 +110,32 @@ fn absent_jar(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
         let mut earlier = image.steps.iter().take_while(|other| *other != step);
         let is_added = earlier.any(|other| other.contains(jar));
         absent_copied_jar(jar, base).filter(|_| !is_added)
+    })
+}
+
+/// Reports a connector for Kafka and Flink 1 that a command downloads into an image with Flink 2.
+fn old_connector(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
+    let is_flink_2 = base.is_latest() || minor_release(&base.release)? >= (2, 0);
+    let words = image
+        .steps
+        .iter()
+        .flat_map(|step| step.split([' ', '"', '\'']));
+    let jars: Vec<&str> = words
+        .filter(|word| word.contains("://"))
+        .map(file_name)
+        .filter(|name| name.contains("connector-kafka") && name.starts_with("flink-"))
+        .collect();
+
+    // `flink-sql-connector-kafka-1.17.1.jar`, and later `flink-sql-connector-kafka-3.2.0-1.19.jar`.
+    let is_old = |jar: &&str| {
+        let version = jar.strip_suffix(".jar").and_then(|n| n.rsplit('-').next());
+        version.is_some_and(|version| version.starts_with("1."))
+    };
+    let jar = jars
+        .first()
+        .filter(|_| is_flink_2 && jars.iter().all(is_old))?;
+    Some(FaultKind::OldConnector {
+        jar: (*jar).to_owned(),
+        image: base.image.clone(),
     })
 }

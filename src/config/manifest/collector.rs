@@ -15,7 +15,7 @@ use super::process::{ConfigSource, FlinkProcess};
 use super::started::{StartedProcesses, UnconfiguredProcess};
 use super::template::{is_about_flink, template_reason};
 use super::workload::starts_pods;
-use crate::config::entries::{Config, Entry, Load, Note, NoteKind, Origin, Raw, Reader};
+use crate::config::entries::{Config, Entry, Load, Note, NoteKind, Reader};
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -328,14 +328,9 @@ impl<'a, 'm> Collector<'a, 'm> {
     }
 
     pub(super) fn hide(&mut self, name: &str, value: Part<'_>) {
-        self.manifest.secrets.push(Entry {
-            key: name.to_owned(),
-            key_span: Span::default(),
-            raw: Raw::Str(String::new()),
-            value_span: value.span(),
-            origin: Origin::File,
-            secret: true,
-        });
+        self.manifest
+            .secrets
+            .push(Entry::hidden(name, value.span()));
     }
 
     /// Completes the configurations of the document. Returns the version of its images.

@@ -38,6 +38,8 @@ pub(super) struct ServiceNetworks {
     pub(super) links: Vec<String>,
     /// True if the service resolves names as the host does.
     pub(super) has_names_of_host: bool,
+    /// False if `localhost` can lead to the host or to another container.
+    pub(super) has_own_localhost: bool,
 }
 
 /// `orders` for `orders:latest`. Both are one image.
@@ -116,7 +118,7 @@ impl ComposeFile {
         self.has_own_network(name, service) && keys.iter().all(|key| service.get(key).is_none())
     }
 
-    pub(super) fn networks_of(&self, service: Part<'_>) -> ServiceNetworks {
+    pub(super) fn networks_of(&self, name: &str, service: Part<'_>) -> ServiceNetworks {
         let listed = list(service, "networks").filter_map(Part::text);
         let described = pairs(service, "networks").map(|(key, _)| key);
         let mut keys: Vec<&str> = listed.chain(described).collect();
@@ -148,6 +150,7 @@ impl ComposeFile {
             links: list(service, "links").filter_map(text_of).collect(),
             has_names_of_host: is_on_host
                 && other_ways[1..].iter().all(|key| service.get(key).is_none()),
+            has_own_localhost: self.has_own_localhost(name, service),
             names: names.filter(|_| is_closed),
             publishes_rpc_port: ports.any(|port| port.contains("6123")),
         }

@@ -1,6 +1,7 @@
 //! Finds out why Docker Compose refuses a file. Tested with `docker-compose config` of version 2.
 
 use super::compose_schema::schema_refusal;
+use super::compose_variables::{blank_behind_name, foreign_syntax};
 use super::container_fault::{ContainerFault, FaultKind, Refusal};
 use super::container_start::ROLES;
 use super::image::known_text;
@@ -13,42 +14,57 @@ use std::collections::{HashMap, HashSet};
 /// At most this many parts of a file are searched.
 const MOST_PARTS: usize = 100_000;
 
-/// The first reason why Docker Compose refuses a file. `None` for a file of another program.
-pub(super) fn find_refusal(root: Part<'_>) -> Option<ContainerFault> {
-    let services = root.get("services")?;
-    if !services.is_map() || root.get("apiVersion").is_some() {
-        return None;
-    }
-    let (refusal, place) = double_key(root)
-        .or_else(|| schema_refusal(root))
-        .or_else(|| undefined_name(root, services))
-        .or_else(|| shared_name(services))
-        .or_else(|| shared_port(services))?;
-    Some(ContainerFault::new(FaultKind::RefusedFile(refusal), place))
+/// The first reason of each kind why Docker Compose refuses a file. Empty for a file of another program.
+pub(super) fn find_refusals(root: Part<'_>) -> Vec<ContainerFault> {
+    let is_compose_file =
+        |services: &Part<'_>| services.is_map() && root.get("apiVersion").is_none();
+    let Some(services) = root.get("services").filter(is_compose_file) else {
+        return Vec::new();
+    };
+
+    // A wrong structure can be the cause of other faults.
+    let parts = all_parts(root);
+    let refusals = match first_in_file(&parts, double_key).or_else(|| schema_refusal(root)) {
+        Some(refusal) => vec![Some(refusal)],
+        None => vec![
+            first_in_file(&parts, foreign_syntax),
+            blank_behind_name(services),
+            undefined_name(root, services),
+            shared_name(services),
+            shared_port(services),
+        ],
+    };
+
+    let fault = |(refusal, place)| ContainerFault::new(FaultKind::RefusedFile(refusal), place);
+    refusals.into_iter().flatten().map(fault).collect()
 }
 
-/// The first key that stands twice in one map.
-fn double_key(root: Part<'_>) -> Option<(Refusal, Span)> {
+/// The maps, lists and values of a document, each once.
+fn all_parts(root: Part<'_>) -> Vec<Part<'_>> {
     let mut visited = HashSet::new();
     let mut open = vec![root];
-    let mut first: Option<Part<'_>> = None;
+    let mut parts = Vec::new();
     while let Some(part) = open.pop() {
-        if !visited.insert(part.id()) || visited.len() > MOST_PARTS {
-            continue;
+        if visited.insert(part.id()) && visited.len() <= MOST_PARTS {
+            parts.push(part);
+            open.extend(part.pairs().map(|(_, value)| value).chain(part.items()));
         }
-
-        let mut keys = HashSet::new();
-        for (key, value) in part.pairs() {
-            let is_first = first.is_none_or(|first| key.span().start < first.span().start);
-            if !keys.insert(key.text()) && is_first {
-                first = Some(key);
-            }
-            open.push(value);
-        }
-        open.extend(part.items());
     }
+    parts
+}
 
-    let key = first?;
+fn first_in_file(
+    parts: &[Part<'_>],
+    find: fn(Part<'_>) -> Option<(Refusal, Span)>,
+) -> Option<(Refusal, Span)> {
+    let refusals = parts.iter().copied().filter_map(find);
+    refusals.min_by_key(|(_, place)| place.start)
+}
+
+/// The first key that stands twice in a map.
+fn double_key(map: Part<'_>) -> Option<(Refusal, Span)> {
+    let mut seen = HashSet::new();
+    let (key, _) = map.pairs().find(|(key, _)| !seen.insert(key.text()))?;
     let name = key.text()?.to_owned();
     Some((Refusal::DoubleKey { key: name }, key.span()))
 }
@@ -220,7 +236,7 @@ fn volume_name(volume: Part<'_>) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::find_refusal;
+    use super::find_refusals;
     use crate::config::manifest::{FaultKind, Refusal};
     use crate::config::yaml::document::documents;
 
@@ -228,7 +244,7 @@ mod tests {
     fn refused_name(text: &str) -> Option<String> {
         let (_, document) = documents(text).next()?;
         let document = document.expect("valid YAML");
-        match find_refusal(document.root()?)?.kind {
+        match find_refusals(document.root()?).pop()?.kind {
             FaultKind::RefusedFile(Refusal::DoubleKey { key }) => Some(key),
             FaultKind::RefusedFile(Refusal::Undefined { name, .. }) => Some(name),
             FaultKind::RefusedFile(Refusal::SharedName { name }) => Some(name),

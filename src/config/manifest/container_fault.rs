@@ -61,6 +61,14 @@ pub enum FaultKind {
     },
     /// This directory of the host is mounted over Flink's `lib`, and lacks `flink-dist`.
     HiddenJars { directory: String },
+    /// A pod has an empty volume in the place of Flink's `lib`.
+    EmptyLib,
+    /// A service mounts `source` as the program that it starts. The caller checks whether it exists.
+    MissingProgram { source: String },
+    /// The Dockerfile adds this connector for Flink 1 to an image with Flink 2.
+    OldConnector { jar: String, image: String },
+    /// A service runs a client of Flink that has no address. `service` is the JobManager.
+    ClientWithoutAddress { service: String, is_for_sql: bool },
     /// No script reads this variable, nor `others` of the same kind. `option` is the one that it should set.
     UnreadVariable {
         variable: String,
@@ -123,6 +131,8 @@ pub enum FaultKind {
         program: &'static str,
         reason: String,
     },
+    /// A template of a chart includes another one, which no file defines.
+    UndefinedTemplate { name: String },
     /// The pods that mount a ConfigMap are in another namespace.
     OtherNamespace {
         /// The name of the object that starts them.
@@ -204,6 +214,8 @@ pub enum LostArgument {
     },
     /// `key=value` without `-D`.
     WithoutFlag { key: String, effect: BareEffect },
+    /// An entry for `volumes` stands in the list of `command`.
+    Volume,
     /// `jobmanager` starts no job.
     NoJob { option: String },
 }
@@ -237,10 +249,21 @@ pub enum Refusal {
     },
     /// The value of a key is not what is `expected`: `a list`.
     WrongType { key: String, expected: &'static str },
+    /// `- NAME = value` in `environment`.
+    BlankBehindName,
+    /// The variable with this name is written as for Spring or a shell: `${PORT:8081}`.
+    ForeignSyntax { name: String },
     /// Several containers would have this name.
     SharedName { name: String },
     /// Two services publish this port of the host, and one of them starts Flink.
     SharedPort { port: u16, services: [String; 2] },
+    /// The image of a service cannot be built or pulled.
+    Image(ImageFault),
+}
+
+/// Why Docker Compose cannot build or pull an image.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum ImageFault {
     /// The directory from which a service builds its image does not exist.
     MissingContext { directory: String },
     /// The Dockerfile of a service does not exist.
@@ -253,6 +276,14 @@ pub enum Refusal {
     ExistingUser { program: String },
     /// The Flink project publishes this Flink version without this part of a tag: `java17`.
     UnpublishedTag { image: String, part: String },
+    /// The tag names a patch release after the `last` one.
+    UnpublishedRelease { image: String, last: &'static str },
+}
+
+impl From<ImageFault> for FaultKind {
+    fn from(fault: ImageFault) -> Self {
+        Self::RefusedFile(Refusal::Image(fault))
+    }
 }
 
 /// Where an option of a container has an effect.

@@ -4,11 +4,12 @@
 //! compares with it.
 
 use super::build_failure::unpublished_tag;
+use super::client_address::clients_without_address;
 use super::config_map_file::turns_on_ha;
 use super::configured_container::ConfiguredContainer;
 use super::container_directories::unshared_directory;
-use super::container_fault::{ContainerFault, FaultKind, Refusal};
-use super::container_start::{command_for_root, hidden_jars, start_fault};
+use super::container_fault::{ContainerFault, FaultKind, ImageFault};
+use super::container_start::{command_for_root, hidden_jars, missing_program, start_fault};
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
 use super::flink_container::{FlinkContainer, FlinkContainers};
 use super::job_manager_address::address_faults;
@@ -89,15 +90,16 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
 
     let shows_commands = containers.show_commands();
     let mut faults = Vec::new();
-    let mut of_flink = containers.all.iter().filter(|c| is_of_flink(c));
+    let mut of_flink = containers.all.iter().filter(|c| c.is_of_flink());
     if of_flink.any(FlinkContainer::is_service) {
-        faults.extend(containers.refusal.clone());
+        faults.extend(containers.refusals.iter().cloned());
     }
     for configured in &all {
         let container = configured.container;
         faults.extend(absent_plugins(container));
         faults.extend(start_fault(container, shows_commands));
         faults.extend(command_for_root(container));
+        faults.extend(missing_program(container));
         faults.extend(lost_argument(container));
         faults.extend(option_without_flag(*configured));
         faults.extend(colon_in_command(container));
@@ -120,6 +122,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
         of_addresses = unreached_job_manager(&all, containers);
     }
     faults.extend(of_addresses);
+    faults.extend(clients_without_address(&all));
     faults.extend(unshared_directory(&all));
     faults.extend(containers.port_faults.iter().cloned());
     faults.extend(containers.workload_faults.iter().cloned());
@@ -146,7 +149,7 @@ fn old_files_in_images(containers: &FlinkContainers) -> Vec<ContainerFault> {
 
 /// The secrets among the variables of a container. The caller reads the files that it names.
 fn secret_variables(container: &FlinkContainer) -> Vec<ContainerFault> {
-    if !is_of_flink(container) {
+    if !container.is_of_flink() {
         return Vec::new();
     }
 
@@ -179,26 +182,16 @@ fn unchecked_job_code(all: &[ConfiguredContainer<'_>]) -> Option<ContainerFault>
         .then(|| ContainerFault::new(kind, container.start_place()))
 }
 
-/// False for a service that builds an image in which nothing suggests Flink.
-fn is_of_flink(container: &FlinkContainer) -> bool {
-    let context = container.build_context.as_ref().unwrap_or(&container.image);
-    let mut texts = [&container.name, &container.image.text, &context.text].into_iter();
-    !container.is_built || container.process.is_some() || texts.any(|text| text.contains("flink"))
-}
-
 /// The directory from which a service builds its image. The caller checks whether it exists.
 fn missing_context(container: &FlinkContainer) -> Option<ContainerFault> {
     let context = container
         .build_context
         .as_ref()
-        .filter(|_| is_of_flink(container))?;
-    let refusal = Refusal::MissingContext {
+        .filter(|_| container.is_of_flink())?;
+    let refusal = ImageFault::MissingContext {
         directory: context.text.clone(),
     };
-    Some(ContainerFault::new(
-        FaultKind::RefusedFile(refusal),
-        context.span,
-    ))
+    Some(ContainerFault::new(refusal.into(), context.span))
 }
 
 /// Reports a tag that does not exist. For an image that is built, the caller checks the Dockerfile.
@@ -206,13 +199,12 @@ fn image_fault(container: &FlinkContainer) -> Option<ContainerFault> {
     if let Some(context) = &container.build_context {
         let service = container.name.clone();
         let fault = ContainerFault::new(FaultKind::UncheckedBuild { service }, context.span);
-        return is_of_flink(container).then_some(fault);
+        return container.is_of_flink().then_some(fault);
     }
 
     let is_pulled = container.is_service() && !container.is_built;
     let refusal = unpublished_tag(&container.image.text).filter(|_| is_pulled)?;
-    let kind = FaultKind::RefusedFile(refusal);
-    Some(ContainerFault::new(kind, container.image.span))
+    Some(ContainerFault::new(refusal.into(), container.image.span))
 }
 
 /// The file beside the compose file that a process gets as its configuration. The caller checks whether it

@@ -129,6 +129,7 @@ fn invented_role(container: &FlinkContainer) -> Option<FaultKind> {
     let help = match word {
         "sql-client" => "write `bin/sql-client.sh`",
         "sql-gateway" => "write `bin/sql-gateway.sh start-foreground`",
+        "run" | "run-application" => "write `flink` in front of it",
         "historyserver" => "write `history-server`",
         "webclient" | "webui" => "remove this container: the JobManager serves the web UI",
         _ => return None,
@@ -203,6 +204,21 @@ pub(super) fn command_for_root(container: &FlinkContainer) -> Option<ContainerFa
         }
     })?;
     Some(container.official_fault(FaultKind::NeedsRoot { command }, container.start_place()))
+}
+
+/// A file of the host that a service mounts and starts. The caller checks whether it exists.
+pub(super) fn missing_program(container: &FlinkContainer) -> Option<ContainerFault> {
+    let words = container.entrypoint.iter().chain(&container.arguments);
+    let program = words
+        .take(2)
+        .find(|w| !["sh", "bash"].contains(&file_name(&w.text)))?;
+    let mut volumes = container.volumes.iter();
+    let volume = volumes.find(|volume| volume.path == program.text)?;
+    let source = volume.source.clone()?;
+
+    let is_checked = container.is_service() && source.starts_with('.') && !source.contains('$');
+    let kind = FaultKind::MissingProgram { source };
+    (is_checked && container.is_of_flink()).then(|| ContainerFault::new(kind, program.span))
 }
 
 /// A shell has no program `jobmanager`. Only the start script knows this word.

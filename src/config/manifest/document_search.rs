@@ -1,7 +1,7 @@
 //! Looks for configurations in one document of a file.
 
 use super::collector::{CONFIGURATION_KEYS, Collector};
-use super::compose_refusal::find_refusal;
+use super::compose_refusal::find_refusals;
 use super::container_images::CommonVersion;
 use super::context::{PartContext, Place};
 use super::embedded_config::{Form, Manifest};
@@ -61,8 +61,8 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
         let containers = &mut self.found.manifest().containers;
         containers.add_document(root);
         // Docker Compose does not read a text inside of another file.
-        if self.searches_texts && containers.refusal.is_none() {
-            containers.refusal = find_refusal(root);
+        if self.searches_texts && containers.refusals.is_empty() {
+            containers.refusals = find_refusals(root);
         }
         self.search_below(root, root_context);
 
@@ -143,6 +143,8 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
                 compose::read_service(context.container, part, &containers.compose_file);
             containers.add_service(context.container, part, &mut process);
             if let Some(process) = process {
+                // The service can build its image.
+                context.has_flink_image = true;
                 self.found.add_process(context.container(), process);
             }
         }

@@ -1,6 +1,7 @@
 //! What a search finds in a file.
 
-use super::failure::Failure;
+use super::container_fault::ContainerFault;
+use super::failure::{Failure, possible_secrets};
 use super::flink_container::FlinkContainers;
 use super::image::ImageVersion;
 use super::object::Object;
@@ -161,7 +162,7 @@ impl Manifest {
     }
 
     /// Makes findings of the documents that another program refuses.
-    pub fn report_invalid_yaml(&mut self) {
+    pub fn report_invalid_yaml(&mut self, text: &str) {
         let mut faults = Vec::new();
         self.failures.retain_mut(|failure| {
             let fault = failure.fault.take();
@@ -170,10 +171,24 @@ impl Manifest {
             is_kept
         });
         if !faults.is_empty() {
-            let mut inner = EmbeddedConfig::without_options("invalid YAML".to_owned());
-            inner.started.faults = faults;
-            self.inner.push(inner);
+            self.add_file_faults("invalid YAML", faults, text);
         }
+    }
+
+    /// Makes a finding of a template that Helm refuses. No other program reads the file.
+    pub fn report_refused_template(&mut self, fault: ContainerFault, text: &str) {
+        self.failures.retain(|failure| failure.fault.is_none());
+        self.add_file_faults("invalid template", vec![fault], text);
+    }
+
+    fn add_file_faults(&mut self, name: &str, faults: Vec<ContainerFault>, text: &str) {
+        // The finding shows lines that the search could not read.
+        let secrets = possible_secrets(text).map(|place| Entry::hidden("", place));
+        self.secrets.extend(secrets);
+
+        let mut inner = EmbeddedConfig::without_options(name.to_owned());
+        inner.started.faults = faults;
+        self.inner.push(inner);
     }
 
     /// True if the file is a template whose `flink-conf.yaml` was not read.

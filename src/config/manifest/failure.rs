@@ -1,7 +1,8 @@
 //! Documents that may contain a configuration, and cannot be read.
 
 use super::container_fault::{ContainerFault, FaultKind};
-use crate::config::source::Span;
+use crate::config::source::{Span, line_spans};
+use crate::config::yaml::document::ABOVE_LIMITS;
 
 /// Why a document could not be read that may contain a configuration.
 #[derive(Debug)]
@@ -27,9 +28,10 @@ impl Failure {
     /// `document` is not valid YAML, for a reason and at a place of the whole file. `line` is the line
     /// of the place.
     pub(super) fn of_yaml(document: &str, reason: String, place: usize, line: usize) -> Self {
+        let refusing_program = owner(document).filter(|_| reason != ABOVE_LIMITS);
         Self {
             reason: format!("line {line} is not valid YAML: {reason}"),
-            fault: owner(document).map(|program| {
+            fault: refusing_program.map(|program| {
                 let kind = FaultKind::InvalidYaml { program, reason };
                 ContainerFault::new(kind, Span::new(place, place))
             }),
@@ -63,4 +65,34 @@ pub(super) fn owner(document: &str) -> Option<&'static str> {
     } else {
         None
     }
+}
+
+/// The places of the values that can be secrets in a text that is no YAML: those of variables, and all in a
+/// file with a Secret. The report masks the values of sensitive keys by itself.
+pub(super) fn possible_secrets(text: &str) -> impl Iterator<Item = Span> {
+    let is_secret_kind = |line: &str| line.contains("kind:") && line.contains("Secret");
+    let has_secret = text.lines().any(is_secret_kind);
+
+    line_spans(text).filter_map(move |place| {
+        let line = &text[place.start..place.end];
+        let start = match line.find("value:") {
+            Some(at) => at + "value:".len(),
+            None if has_secret && line.starts_with([' ', '\t']) => {
+                line.find(": ").map_or(0, |at| at + 1)
+            }
+            None => return None,
+        };
+        let value = line[start..].trim_start();
+        // A key has no value of its own here, and a template prints none that stands in this file.
+        let is_written = !value.is_empty() && !value.ends_with(':') && !is_action(value);
+        is_written.then(|| Span::new(place.end - value.len(), place.end))
+    })
+}
+
+/// True for `{{ .Values.name }}`, but not for `{{ "text" | b64enc }}`.
+fn is_action(value: &str) -> bool {
+    let starts_with_name = value
+        .strip_prefix("{{")
+        .is_some_and(|rest| rest.contains("include \"") || !rest.contains('"'));
+    starts_with_name && value.trim_end().ends_with("}}")
 }

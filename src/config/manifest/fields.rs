@@ -150,6 +150,9 @@ fn fields_of(kind: &str) -> Option<&'static [Field]> {
 /// Fields of the operator that Kubernetes has nowhere.
 const ONLY_OPERATOR: [&str; 2] = ["flinkConfiguration", "podTemplate"];
 
+/// Fields of `metadata`, which people forget to indent.
+const METADATA: [&str; 4] = ["annotations", "labels", "name", "namespace"];
+
 /// Longer keys are not compared with the known ones.
 const LONGEST_NAME: usize = 40;
 
@@ -265,6 +268,10 @@ fn key_role(
     let meant = meant_field(name, fields).filter(|field| map.get(field.name).is_none());
     if let Some(field) = meant {
         return KeyRole::Misspelled(field);
+    }
+
+    if prefix.is_empty() && METADATA.contains(&name) {
+        return KeyRole::Unknown(Correction::Move(format!("metadata.{name}")));
     }
 
     let below = place_below(fields, name).map(|place| format!("{prefix}{place}"));

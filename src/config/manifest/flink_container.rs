@@ -3,6 +3,7 @@
 use super::compose_file::{ComposeFile, ServiceNetworks};
 use super::config_map_use::unlisted_sub_path;
 use super::container_fault::{ContainerFault, FaultKind};
+use super::empty_lib::empty_lib;
 use super::image::{ImageVersion, known_text};
 use super::memory_limit::MemoryLimit;
 use super::object::Object;
@@ -108,6 +109,13 @@ impl FlinkContainer {
         self.image_maker == ImageMaker::Flink || self.is_built
     }
 
+    /// False for a service that builds an image in which nothing suggests Flink.
+    pub(super) fn is_of_flink(&self) -> bool {
+        let context = self.build_context.as_ref().unwrap_or(&self.image);
+        let mut texts = [&self.name, &self.image.text, &context.text].into_iter();
+        !self.is_built || self.process.is_some() || texts.any(|text| text.contains("flink"))
+    }
+
     /// A fault that only the images of the Flink project have, and those based on them.
     pub(super) fn official_fault(&self, kind: FaultKind, place: Span) -> ContainerFault {
         ContainerFault {
@@ -194,7 +202,7 @@ pub(super) struct FlinkContainers {
     /// The FlinkDeployments whose plugins are known.
     pub(super) operator_plugins: Vec<OperatorPlugins>,
     /// Why Docker Compose refuses the file.
-    pub(super) refusal: Option<ContainerFault>,
+    pub(super) refusals: Vec<ContainerFault>,
     /// The names of ports that Kubernetes refuses.
     pub(super) port_faults: Vec<ContainerFault>,
     /// What else Kubernetes refuses in the objects with these containers, or cannot mount.
@@ -318,6 +326,9 @@ impl FlinkContainers {
             };
 
             self.port_faults.extend(refused_port_name(container));
+            if image_maker == ImageMaker::Flink {
+                self.workload_faults.extend(empty_lib(&[pod], container));
+            }
             let volumes: Vec<MountedVolume> = list(container, "volumeMounts")
                 .filter_map(|mount| pod_volume(pod, mount))
                 .collect();
@@ -367,9 +378,10 @@ impl FlinkContainers {
             &["spec", "jobManager", "podTemplate", "spec"],
             &["spec", "taskManager", "podTemplate", "spec"],
         ];
+        let pods: Vec<Part<'_>> = templates.iter().filter_map(|path| part.at(path)).collect();
         let mut jars = Vec::new();
         let mut shows_plugins = image_maker == ImageMaker::Flink && !image.text.contains("hadoop");
-        for pod in templates.iter().filter_map(|path| part.at(path)) {
+        for pod in pods.iter().copied() {
             // Volumes and further containers can bring jars.
             shows_plugins &= ["volumes", "initContainers"]
                 .iter()
@@ -386,6 +398,7 @@ impl FlinkContainers {
                     continue;
                 }
                 self.port_faults.extend(refused_port_name(container));
+                self.workload_faults.extend(empty_lib(&pods, container));
                 self.add(FlinkContainer {
                     title: object.title(),
                     name: String::new(),
@@ -457,8 +470,9 @@ fn service_container(
         .into_iter()
         .flat_map(|key| list(service, key))
         .filter_map(|config| config.get("target")?.text());
-    let has_other_config =
-        volumes.iter().any(|volume| covers_config(&volume.path)) || config_files.any(covers_config);
+    let has_other_config = volumes.iter().any(|volume| covers_config(&volume.path))
+        || config_files.any(covers_config)
+        || service.get("volumes_from").is_some();
     let host_name = service.get("hostname").and_then(Part::text);
 
     Some(FlinkContainer {
@@ -481,7 +495,7 @@ fn service_container(
         has_other_config,
         has_other_user: !runs_as_flink(service),
         host_name: host_name.map(str::to_owned),
-        networks: file.networks_of(service),
+        networks: file.networks_of(name, service),
         volumes,
         process: None,
     })

@@ -5,6 +5,7 @@ use super::arguments::{Role, bare_options};
 use super::config_map_file::turns_on_ha;
 use super::configured_container::ConfiguredContainer;
 use super::container_fault::{BareEffect, ContainerFault, FaultKind, LostArgument};
+use super::container_start::ROLES;
 use super::entry_point_options::count_own_arguments;
 use super::flink_container::FlinkContainer;
 use super::image::minor_release;
@@ -27,6 +28,14 @@ pub(super) fn lost_argument(container: &FlinkContainer) -> Option<ContainerFault
         .chain(&container.arguments)
         .cloned()
         .collect();
+    if let Some(volume) = words.iter().skip(1).find(|word| is_volume(&word.text))
+        && container.is_service()
+        && ROLES.contains(&words[0].text.as_str())
+    {
+        let kind = FaultKind::LostArgument(LostArgument::Volume);
+        return Some(ContainerFault::new(kind, volume.span));
+    }
+
     let (argument, kind) = match read_start(&words)? {
         Start::Application(arguments) => lost_in_application(container, arguments)?,
         Start::SessionCluster(arguments) => lost_in_session(arguments)?,
@@ -35,6 +44,12 @@ pub(super) fn lost_argument(container: &FlinkContainer) -> Option<ContainerFault
         FaultKind::LostArgument(kind),
         argument.span,
     ))
+}
+
+/// True for `./jars:/opt/flink/usrlib`.
+fn is_volume(word: &str) -> bool {
+    let paths = word.split_once(':');
+    paths.is_some_and(|(source, target)| source.starts_with("./") && target.starts_with('/'))
 }
 
 fn read_start(words: &[PlacedText]) -> Option<Start<'_>> {

@@ -10,6 +10,7 @@ mod arguments;
 mod build_failure;
 mod called_script;
 mod chart_template;
+mod client_address;
 mod closed_port;
 mod cluster_faults;
 mod collector;
@@ -17,6 +18,7 @@ mod compose;
 mod compose_file;
 mod compose_refusal;
 mod compose_schema;
+mod compose_variables;
 mod config_map_file;
 mod config_map_use;
 mod configured_container;
@@ -29,6 +31,7 @@ mod context;
 mod derived_image;
 mod document_search;
 mod embedded_config;
+mod empty_lib;
 mod entry_point_options;
 mod env_file;
 mod failure;
@@ -88,8 +91,8 @@ pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services}
 pub use config_map_file::turns_on_ha;
 pub use container_directories::{DIRECTORY_OPTIONS, path_of_file_uri};
 pub use container_fault::{
-    BareEffect, ContainerFault, FaultKind, LostArgument, OptionPlace, PluginFault, Refusal,
-    ServiceFault,
+    BareEffect, ContainerFault, FaultKind, ImageFault, LostArgument, OptionPlace, PluginFault,
+    Refusal, ServiceFault,
 };
 pub use derived_image::DerivedImage;
 pub use embedded_config::{EmbeddedConfig, EnvFile, Form, Manifest};
@@ -114,7 +117,7 @@ pub use rendered_pods::add_rendered_pods;
 pub use search::{find, find_in_values};
 pub use service_command::OWNER_PROGRAMS;
 pub use service_link::add_callers;
-pub use started::StartedProcesses;
+pub use started::{OldOperator, StartedProcesses};
 pub use templated_object::{add_templated_objects, has_templated_object};
 pub use unwritable_directory::{
     HA_DIRECTORY, LOCAL_DIRECTORIES, first_local_directory, ha_path, is_host_directory,

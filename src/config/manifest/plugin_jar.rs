@@ -15,6 +15,9 @@ const PATCH_RELEASES: [&str; 13] = [
     "2.0.2", "2.1.2", "2.2.1", "2.3.0",
 ];
 
+/// So many of [`PATCH_RELEASES`] are years old, and surely the last ones.
+const ENDED_COUNT: usize = 7;
+
 /// Minor versions that still get patch releases.
 const MOVING: [&str; 4] = ["1.20", "2.1", "2.2", "2.3"];
 
@@ -140,6 +143,13 @@ fn help_text(group: &[AbsentJar]) -> String {
         Some(image) => format!("use the image `{image}`, and write `{names}`"),
         None => format!("write `{names}`"),
     }
+}
+
+/// `1.18.1` for `1.18.3`: the last patch release of a version that gets no more, if `release` is later.
+pub(super) fn exceeded_release(release: &str) -> Option<&'static str> {
+    let mut ended = PATCH_RELEASES.into_iter().take(ENDED_COUNT);
+    let last = ended.find(|last| minor_version(last) == minor_version(release))?;
+    (patch(release) > patch(last)).then_some(last)
 }
 
 /// A jar of Flink 1, which the latest image does not have.

@@ -45,8 +45,8 @@ pub struct StartedProcesses {
     /// True if the files around a FlinkDeployment install an operator before 1.7. Only looked up for Flink
     /// versions that later operators refuse.
     pub has_old_operator: bool,
-    /// The version of the operator that the project installs, if it takes only texts as options.
-    pub operator_that_needs_quotes: Option<(u32, u32)>,
+    /// `None` unless the operator that the project installs takes only texts as options.
+    pub operator_that_needs_quotes: Option<OldOperator>,
     /// True if the code of a job in the same repository turns checkpoints on. Only looked up for containers
     /// that have a local directory for them, and no interval.
     pub has_checkpointing_job: bool,
@@ -137,4 +137,13 @@ pub(super) struct UnconfiguredProcess {
     pub(super) process: FlinkProcess,
     /// True if the container has `FLINK_PROPERTIES`, but does not use it.
     pub(super) is_configured: bool,
+}
+
+/// What shows that a project installs an old Flink Kubernetes operator.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum OldOperator {
+    /// A file names this major and minor version.
+    Version((u32, u32)),
+    /// The project has a copy of its CRD.
+    Crd,
 }

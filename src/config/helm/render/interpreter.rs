@@ -48,6 +48,10 @@ pub(super) struct Interpreter {
     includes_gap: bool,
     /// True if the current action runs only for its effect.
     discards_result: bool,
+    /// The name that an `include` has asked for in vain.
+    pub(super) undefined_template: Option<String>,
+    /// The place of the outermost action that has failed.
+    pub(super) failed_action: Option<Span>,
 }
 
 impl Interpreter {
@@ -60,6 +64,8 @@ impl Interpreter {
             reads_blank: false,
             includes_gap: false,
             discards_result: false,
+            undefined_template: None,
+            failed_action: None,
         }
     }
 
@@ -96,7 +102,10 @@ impl Interpreter {
                     out.text.append(text, None);
                 }
                 TemplateNode::Action(pipeline, origin) => {
-                    self.run_action(pipeline, *origin, dot, out)?;
+                    if self.run_action(pipeline, *origin, dot, out).is_none() {
+                        self.failed_action = *origin;
+                        return None;
+                    }
                 }
                 TemplateNode::Block(block) => self.run_block(block, dot, out)?,
             }
@@ -325,8 +334,11 @@ impl Interpreter {
         let dot = arguments.get(1).cloned().unwrap_or_default();
         let output = match (name, arguments) {
             ("include", [template, ..]) => {
-                let nodes = self.definitions.get(template.as_str()?)?.clone();
-                self.render(&nodes, &dot)?
+                let name = template.as_str()?;
+                let nodes = self.definitions.get(name).cloned();
+                self.undefined_template = nodes.is_none().then(|| name.to_owned());
+                self.failed_action = None;
+                self.render(&nodes?, &dot)?
             }
             ("tpl", [template, _]) => {
                 self.spend(template.weight)?;

@@ -8,11 +8,13 @@
 
 mod functions;
 mod interpreter;
+mod refusal;
 mod release;
 mod syntax;
 mod text_functions;
 mod to_yaml;
 mod value;
 
+pub use refusal::{ChartRefusal, RefusalCause};
 pub use release::{ChartFiles, RenderedChart, RenderedTemplate};
 pub use value::UNKNOWN_VALUE;

@@ -9,7 +9,7 @@ use crate::config::yaml::document::{documents, documents_in};
 use std::rc::Rc;
 
 /// The name that `helm template` gives a release.
-const RELEASE_NAME: &str = "release-name";
+pub(super) const RELEASE_NAME: &str = "release-name";
 
 /// The version of the cluster that the templates see.
 const KUBERNETES_VERSION: &str = "v1.33.0";
@@ -103,15 +103,15 @@ impl ChartFiles<'_> {
     }
 }
 
-struct Template<'a> {
-    file: usize,
+pub(super) struct Template<'a> {
+    pub(super) file: usize,
     path: &'a str,
-    text: &'a str,
+    pub(super) text: &'a str,
     /// `None` if it is invalid.
-    nodes: Option<Rc<Vec<TemplateNode>>>,
+    pub(super) nodes: Option<Rc<Vec<TemplateNode>>>,
 }
 
-struct ParsedChart<'a> {
+pub(super) struct ParsedChart<'a> {
     name: String,
     /// `.Chart`
     description: Value,
@@ -119,12 +119,12 @@ struct ParsedChart<'a> {
     values: Value,
     /// `.Files`
     other_files: Value,
-    templates: Vec<Template<'a>>,
-    definitions: Definitions,
+    pub(super) templates: Vec<Template<'a>>,
+    pub(super) definitions: Definitions,
 }
 
 impl<'a> ParsedChart<'a> {
-    fn new(files: &ChartFiles<'a>) -> Option<Self> {
+    pub(super) fn new(files: &ChartFiles<'a>) -> Option<Self> {
         let description = files.read_yaml("Chart.yaml")?;
         let name = description.field("name")?.printed_text()?;
         let mut definitions = Definitions::new();
@@ -262,7 +262,12 @@ impl<'a> ParsedChart<'a> {
     }
 
     /// The dot of a template.
-    fn root(&self, template: &Template<'_>, release_name: &str, namespace: &str) -> Option<Value> {
+    pub(super) fn root(
+        &self,
+        template: &Template<'_>,
+        release_name: &str,
+        namespace: &str,
+    ) -> Option<Value> {
         let release = Value::map_of([
             ("Name", Value::text(release_name)),
             ("Namespace", Value::text(namespace)),
@@ -302,7 +307,7 @@ fn is_too_large<'a>(lines: impl Iterator<Item = &'a str> + Clone) -> bool {
     count("") > MOST_LINES || count("kind:") > MOST_OBJECTS || count("---") > 2 * MOST_OBJECTS
 }
 
-fn starts_flink(text: &str) -> bool {
+pub(super) fn starts_flink(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
     let words = ["jobmanager", "taskmanager", "kind: flink"];
     words.iter().any(|word| text.contains(word))

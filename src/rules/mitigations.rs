@@ -1,4 +1,4 @@
-//! Makes infos of findings whose harm needs something that the repository around the file does not have.
+//! Makes infos of findings that do no harm, according to the other files of the repository.
 
 use super::less_costly::{ABOUT_VOLUMES, FOR_PRODUCTION, is_in_compose, make_info};
 use super::ma001_loopback_address::has_one_task_manager;
@@ -20,6 +20,7 @@ enum Mitigation {
     /// The host of the only ZooKeeper server.
     ZooKeeperInCompose(String),
     DockerDesktop,
+    ClusterInJob,
     NoCheckpoints,
     NoKryo,
     NoPrometheus,
@@ -30,7 +31,7 @@ enum Mitigation {
 
 /// Reading a repository takes long, so `read` is only called if a finding depends on it. It returns
 /// `None` if fctl does not see the whole repository.
-pub fn soften_unused(
+pub fn soften_by_repository(
     subject: &Subject<'_>,
     findings: &mut [Diagnostic],
     read: impl FnOnce() -> Arc<Option<RepositoryUse>>,
@@ -68,6 +69,7 @@ impl Mitigation {
             "HA007" if is_local && options::SAVEPOINTS.contains(&key) => Some(Self::NoSavepoints),
             "KY017" if is_local => Some(Self::NoKryo),
             "KY022" if is_local && is_local_prometheus(subject, key) => Some(Self::NoPrometheus),
+            "XF009" if key == "rest.address" => Some(Self::ClusterInJob),
             "XF010" if is_local => Some(Self::NoS3),
             "MA001" if key.starts_with("taskmanager.") && has_one_task_manager(subject) => {
                 Some(Self::NoResults)
@@ -98,6 +100,10 @@ impl Mitigation {
             Self::DockerDesktop => (
                 repository.has(Sign::DockerDesktop) && lacks(Sign::Linux),
                 "the repository is for Docker Desktop, which lets each user write",
+            ),
+            Self::ClusterInJob => (
+                repository.has(Sign::ClusterInJob),
+                "a job of the repository can name its cluster itself",
             ),
             Self::NoCheckpoints => (
                 lacks(Sign::Checkpoints),

@@ -1,0 +1,104 @@
+//! Finds the templates for which Helm refuses a chart.
+
+use super::account_permissions::scope_of;
+use super::assessed::LoadOptions;
+use super::cache::Cache;
+use super::chart::uses_other_charts;
+use super::chart_files::{JoinedChart, chart_of_template, is_subchart, read_chart_files};
+use super::containers::read_text;
+use super::file_text::FileText;
+use super::files_around::has_word;
+use super::project_files::ProjectFiles;
+use crate::config::helm::render::{ChartRefusal, RefusalCause, UNKNOWN_VALUE};
+use crate::config::manifest::{ContainerFault, FaultKind};
+use crate::io::Bounds;
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+
+/// The faults of a chart, each with the path of its template.
+type ChartFaults = Vec<(PathBuf, ContainerFault)>;
+
+/// `None` for a file that is no template, and for one that Helm may accept.
+pub(super) fn find_fault(text: &FileText<'_>, options: LoadOptions) -> Option<ContainerFault> {
+    static KNOWN: Cache<(PathBuf, bool), ChartFaults> = Cache::new();
+
+    let path = text.path.as_deref().filter(|_| options.renders_charts)?;
+    let directory = chart_of_template(path)?;
+    let bounds = &text.file.bounds;
+    let key = (directory.to_owned(), bounds.is_search());
+    let faults = KNOWN.get(key, || read_faults(directory, bounds).unwrap_or_default());
+
+    let (_, fault) = faults.iter().find(|(template, _)| template == path)?;
+    Some(fault.clone())
+}
+
+fn read_faults(directory: &Path, bounds: &Bounds) -> Option<ChartFaults> {
+    let chart = JoinedChart::new(read_chart_files(directory, bounds)?);
+    let mut known_names = None;
+    let mut faults = Vec::new();
+
+    for ChartRefusal { file, place, cause } in chart.for_renderer().refusals() {
+        let kind = match cause {
+            RefusalCause::InvalidYaml(reason) => FaultKind::InvalidYaml {
+                program: "with the default values, Helm",
+                reason,
+            },
+            RefusalCause::UndefinedTemplate(name) => {
+                // One definition helps all templates, so a name is only reported once.
+                let names = known_names.get_or_insert_with(|| defined_names(directory, bounds));
+                let is_new = names
+                    .as_mut()
+                    .is_some_and(|names| names.insert(name.clone()));
+                if !is_new || !is_plain_name(&name) {
+                    continue;
+                }
+                FaultKind::UndefinedTemplate { name }
+            }
+        };
+        let path = PathBuf::from(&chart.files[file].1.name);
+        faults.push((path, ContainerFault::new(kind, place)));
+    }
+    Some(faults)
+}
+
+/// The names that the templates of a project define. All charts of a release share them, and fctl cannot
+/// parse each file that has one. `None` if a chart that fctl does not see can define more.
+fn defined_names(chart: &Path, bounds: &Bounds) -> Option<HashSet<String>> {
+    if uses_other_charts(chart) || is_subchart(chart) {
+        return None;
+    }
+    let description = chart.join("Chart.yaml");
+    let directory_name = bounds
+        .real_path(&description)?
+        .parent()?
+        .file_name()?
+        .to_owned();
+    let project = Some(scope_of(&description, bounds)?.files()).filter(|p| p.is_complete)?;
+    let own = ProjectFiles::below(chart).files;
+
+    let mut names = HashSet::new();
+    for path in project.files.iter().chain(&own) {
+        if chart_of_template(path).is_some() {
+            names.extend(definitions(&read_text(path).unwrap_or_default()));
+        } else if path.ends_with("Chart.yaml") || path.ends_with("requirements.yaml") {
+            let text = read_text(path).unwrap_or_default();
+            let mut local = text.lines().filter(|line| line.contains("file://"));
+            if local.any(|line| has_word(line, &directory_name.to_string_lossy())) {
+                return None;
+            }
+        }
+    }
+    Some(names)
+}
+
+fn definitions(template: &str) -> impl Iterator<Item = String> {
+    let keywords = ["define ", "block "].into_iter();
+    let rests = keywords.flat_map(|keyword| template.split(keyword).skip(1));
+    rests.filter_map(|rest| Some(rest.split(['"', '`']).nth(1)?.to_owned()))
+}
+
+/// False for the name of a whole file, which fctl may have failed to parse, and for a name from a value
+/// that users fill in.
+fn is_plain_name(name: &str) -> bool {
+    !name.is_empty() && !name.contains('/') && !name.contains(UNKNOWN_VALUE)
+}

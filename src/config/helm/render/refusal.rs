@@ -1,0 +1,112 @@
+//! Finds out why Helm refuses a chart with its default values.
+
+use super::interpreter::{Interpreter, Output};
+use super::release::{ChartFiles, ParsedChart, RELEASE_NAME, starts_flink};
+use super::value::UNKNOWN_VALUE;
+use crate::config::source::Span;
+use crate::config::yaml::document::{ABOVE_LIMITS, documents};
+
+/// A mistake in a template for which Helm installs nothing.
+#[derive(Debug)]
+pub struct ChartRefusal {
+    /// The index of the template in [`ChartFiles::files`].
+    pub file: usize,
+    /// The place in that file.
+    pub place: Span,
+    pub cause: RefusalCause,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RefusalCause {
+    /// The template prints invalid YAML, for this reason.
+    InvalidYaml(String),
+    /// No file of the chart defines the template with this name.
+    UndefinedTemplate(String),
+}
+
+impl ChartFiles<'_> {
+    /// The first mistake of each template. Empty for a chart that does not start Flink.
+    pub fn refusals(&self) -> Vec<ChartRefusal> {
+        let starts_flink = |chart: &ParsedChart<'_>| {
+            let mut templates = chart.templates.iter();
+            templates.any(|template| starts_flink(template.text))
+        };
+        let Some(chart) = ParsedChart::new(self).filter(starts_flink) else {
+            return Vec::new();
+        };
+
+        let mut interpreter = Interpreter::new(chart.definitions.clone());
+        let refusals = chart.templates.iter().filter_map(|template| {
+            let is_own = |origin| {
+                self.joined
+                    .place_in_file(origin)
+                    .is_some_and(|(file, _)| file == template.file)
+            };
+            let root = chart.root(template, RELEASE_NAME, "default")?;
+            let (origin, cause) = match interpreter.render(template.nodes.as_ref()?, &root) {
+                Some(output) => invalid_yaml(&output, is_own)?,
+                None => undefined_template(&mut interpreter)?,
+            };
+
+            // What a value or another template prints can be right in other places.
+            let (file, place) = self.joined.place_in_file(origin)?;
+            (file == template.file).then_some(ChartRefusal { file, place, cause })
+        });
+        refusals.collect()
+    }
+}
+
+fn undefined_template(interpreter: &mut Interpreter) -> Option<(Span, RefusalCause)> {
+    let name = interpreter.undefined_template.take()?;
+    let place = interpreter.failed_action.take()?;
+    Some((place, RefusalCause::UndefinedTemplate(name)))
+}
+
+/// Where a template has written invalid YAML. `None` if a value that users fill in can be the cause.
+/// `is_own` is true for a place in the template.
+fn invalid_yaml(output: &Output, is_own: impl Fn(Span) -> bool) -> Option<(Span, RefusalCause)> {
+    let text = output.text.as_str();
+    let mut failures = documents(text).filter_map(|(span, read)| Some((span, read.err()?)));
+    let (document, (reason, at)) = failures.next()?;
+    if reason == ABOVE_LIMITS || is_changed_by_helm(text.get(document.start..document.end)?) {
+        return None;
+    }
+
+    let around = line_with_previous(text, at)?;
+    let mut gaps = output.gaps.iter();
+    let has_gap = gaps.any(|gap| (around.start..=around.end).contains(gap));
+    if has_gap || text[around.start..around.end].contains(UNKNOWN_VALUE) {
+        return None;
+    }
+
+    // A placeholder such as `[your-registry]` breaks what follows it in its line.
+    let line_start = text[..at].rfind('\n').unwrap_or(0);
+    let in_front = Span::new(line_start, at);
+    let has_brackets = text[line_start..at].contains(['[', '{']);
+    if has_brackets && !output.text.origins(in_front).all(is_own) {
+        return None;
+    }
+
+    let origin = output.text.origins(Span::new(at, at)).next()?;
+    Some((origin, RefusalCause::InvalidYaml(reason)))
+}
+
+/// Helm removes the white space around each document, and also splits a text at `---kind: Service`.
+fn is_changed_by_helm(document: &str) -> bool {
+    let body = document.strip_prefix("---").unwrap_or(document);
+    let mut lines = body.lines().filter(|line| !line.trim().is_empty());
+    let is_indented = lines.next().is_some_and(|l| l.starts_with([' ', '\t']));
+    is_indented
+        || body.contains("\n---")
+        || document.starts_with("---") && !body.starts_with(['\n', '\r'])
+}
+
+/// The line with a place, and the last one in front of it that is not empty. `None` if only white space
+/// follows.
+fn line_with_previous(text: &str, at: usize) -> Option<Span> {
+    let (before, after) = text.split_at_checked(at)?;
+    let line_start = before.rfind('\n').unwrap_or(0);
+    let start = before[..line_start].trim_end().rfind('\n').unwrap_or(0);
+    let end = at + after.find('\n').unwrap_or(after.len());
+    (!after.trim().is_empty()).then_some(Span::new(start, end))
+}

@@ -1,0 +1,85 @@
+//! Finds services of a compose file that submit a job, but do not know where the JobManager is.
+
+use super::called_script::file_name;
+use super::configured_container::ConfiguredContainer;
+use super::container_fault::{ContainerFault, FaultKind};
+use super::flink_container::FlinkContainer;
+use super::template::contains_any;
+
+const SQL_CLIENT: &str = "sql-client.sh";
+
+/// Arguments with which a client names a cluster or a gateway, or gets options.
+const TARGET_ARGUMENTS: [&str; 8] = [
+    "--endpoint",
+    "--executor",
+    "--jobmanager",
+    "--target",
+    "-e",
+    "-t",
+    "gateway",
+    "source",
+];
+
+/// Parts of a command line that can set options, or start a cluster in the same container.
+const CONFIGURING_TEXTS: [&str; 7] = ["$", "-D", "CONF", "conf", "rest.", "socat", "ssh"];
+
+/// The clients that call their own container, if the file has one JobManager.
+pub(super) fn clients_without_address(all: &[ConfiguredContainer<'_>]) -> Vec<ContainerFault> {
+    let mut job_managers = all.iter().filter(|c| c.is_job_manager());
+    let (Some(job_manager), None) = (job_managers.next(), job_managers.next()) else {
+        return Vec::new();
+    };
+
+    let containers = all.iter().map(|configured| configured.container);
+    let clients = containers.filter(|c| has_only_default_options(c) && runs_plain_client(c));
+    let faults = clients.map(|client| {
+        let service = job_manager.container.name.clone();
+        let mut words = client.entrypoint.iter().chain(&client.arguments);
+        let is_for_sql = words.any(|word| word.text.contains(SQL_CLIENT));
+        let kind = FaultKind::ClientWithoutAddress {
+            service,
+            is_for_sql,
+        };
+        client.official_fault(kind, client.start_place())
+    });
+    faults.collect()
+}
+
+fn has_only_default_options(container: &FlinkContainer) -> bool {
+    let mut names = container.variables.iter().map(|variable| &variable.name);
+    let can_set_option =
+        |name: &String| name.starts_with("FLINK_") || name.starts_with("JOB_MANAGER");
+
+    container.is_service()
+        && container.may_be_official()
+        && container.networks.has_own_localhost
+        && !container.has_other_config
+        && !container.has_unseen_variables
+        && !names.any(can_set_option)
+}
+
+/// True if the command has `flink run` or `sql-client.sh`, and nothing that can give it an address.
+fn runs_plain_client(container: &FlinkContainer) -> bool {
+    let texts = container.entrypoint.iter().chain(&container.arguments);
+    let words: Vec<&str> = texts
+        .flat_map(|text| text.text.split([' ', '\t', '\n', ';', '"', '\'']))
+        .filter(|word| !word.is_empty())
+        .collect();
+
+    let is_sql_client = |word: &&str| file_name(word) == SQL_CLIENT;
+    let submits_jar = |pair: &[&str]| file_name(pair[0]) == "flink" && pair[1] == "run";
+    let can_give_address = |word: &&str| {
+        let is_other_script = word.contains(".sh") && !is_sql_client(word);
+        let name = word.split('=').next().unwrap_or(word);
+        let names_target = TARGET_ARGUMENTS.contains(&name) || word.starts_with("-m");
+        is_other_script || names_target || contains_any(word, &CONFIGURING_TEXTS)
+    };
+    // `echo "Start sql-client.sh"` is only a hint.
+    let waits_for_user = words
+        .iter()
+        .any(|w| ["echo", "infinity", "tail"].contains(w));
+
+    (words.iter().any(is_sql_client) || words.windows(2).any(submits_jar))
+        && !words.iter().any(can_give_address)
+        && !waits_for_user
+}

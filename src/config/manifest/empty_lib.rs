@@ -1,0 +1,59 @@
+//! Finds pods that mount a volume over Flink's `lib` without putting Flink's own jars into it.
+
+use super::called_script::file_name;
+use super::container_fault::{ContainerFault, FaultKind};
+use super::template::contains_any;
+use super::workload::{list, words};
+use crate::config::yaml::document::Part;
+
+const LIB: &str = "/opt/flink/lib";
+
+/// Images with tools for downloads. They have no jars of their own.
+const TOOL_IMAGES: [&str; 5] = ["alpine", "bash", "busybox", "curl", "wget"];
+
+/// Parts of a command that can bring `flink-dist`, or files whose names the command does not show.
+const UNKNOWN_FILES: [&str; 11] = [
+    "$",
+    "*",
+    "/. ",
+    " -r",
+    " -R",
+    " -a",
+    ".sh",
+    "flink-dist",
+    "recursive",
+    "sync",
+    "tar ",
+];
+
+/// `pods` are the templates that the operator merges, or the only one. `container` starts Flink.
+pub(super) fn empty_lib(pods: &[Part<'_>], container: Part<'_>) -> Option<ContainerFault> {
+    let all = |key: &'static str| pods.iter().flat_map(move |pod| list(*pod, key));
+    let text = |part: Part<'_>, key: &str| Some(part.get(key)?.text()?.to_owned());
+
+    let mounts = list(container, "volumeMounts");
+    let mut in_lib = mounts.filter(|m| text(*m, "mountPath").is_some_and(|p| p.starts_with(LIB)));
+    let mount = in_lib.next().filter(|_| in_lib.next().is_none())?;
+    let path = mount.get("mountPath")?;
+    let volume = all("volumes").find(|volume| text(*volume, "name") == text(mount, "name"))?;
+
+    let is_empty = path.text()?.trim_end_matches('/') == LIB
+        && volume.get("emptyDir").is_some()
+        && container.get("command").is_none()
+        && all("initContainers").all(adds_only_named_files);
+    is_empty.then(|| ContainerFault::new(FaultKind::EmptyLib, path.span()))
+}
+
+fn adds_only_named_files(container: Part<'_>) -> bool {
+    let image = container.get("image").and_then(Part::text).unwrap_or("");
+    let name = file_name(image).split([':', '@']).next().unwrap_or("");
+    let texts = ["command", "args"]
+        .into_iter()
+        .flat_map(|key| words(container.get(key)));
+    let line: String = texts.map(|word| format!(" {} ", word.text)).collect();
+
+    let names_jar = line
+        .split([' ', '\n', '"', '\''])
+        .any(|word| word.ends_with(".jar"));
+    TOOL_IMAGES.contains(&name) && names_jar && !contains_any(&line, &UNKNOWN_FILES)
+}
