@@ -20,6 +20,8 @@ pub(super) static RULE: Rule = Rule {
 The directories for checkpoints and for savepoints: each needs a scheme and a path below the root. Also whether there
 is a directory at all, if Flink is to write checkpoints to files.
 
+It is an info if the file turns no checkpoints on, and the repository gives it to Apache Beam.
+
 ## Why it matters
 Flink reads these options for each job that takes checkpoints, and refuses the job if they are wrong.
 `fs.default-scheme` does not help. A bucket alone (`s3://flink`) counts as the root.

@@ -20,8 +20,9 @@ The custom resource definition (CRD) wants a text. `kubectl apply` fails with `m
 
 The Flink Kubernetes operator accepts other values from 1.13 on, so this is only an info there. It is a warning if a
 recursive search finds that the project installs an older operator: the highest version in names such as
-`flink-kubernetes-operator-1.8.0` counts, and so does a copy of the CRD. For a FlinkCluster, it is an error. It also is for a variable: each version of
-Kubernetes refuses the whole object.
+`flink-kubernetes-operator-1.8.0` counts, and so does a copy of the CRD.
+
+For a FlinkCluster, it is an error. It also is for a variable: each version of Kubernetes refuses the whole object.
 
 ## Example
 ```yaml

@@ -18,6 +18,8 @@ Whether `rest.port` and `rest.bind-port` fit together. Clients use `rest.port`, 
 listens on the first free port of `rest.bind-port`. Not reported with high availability, because clients then learn the
 port from the leader.
 
+It is only an info for containers, and if the repository gives the file to Apache Beam.
+
 ## Why it matters
 The cluster runs, but `flink run`, `flink list` and the web UI cannot connect.
 
@@ -32,7 +34,7 @@ The server is on 8080.
 Remove `rest.bind-port`: the server then uses `rest.port`.
 
 ## Flink versions
-All. Only an info for containers, and if the repository gives the file to Apache Beam.",
+All.",
     check: Check::Config(check),
 };
 

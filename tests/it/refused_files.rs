@@ -108,7 +108,7 @@ fn a_variable_has_a_wrong_syntax() {
         "A = b",
         "A=${PORT:80}",
         "A=${JAR%.jar}",
-        "A=${B:-c}${D:0:3}",
+        "A=${B:-c}${DAY:0:3}",
     ] {
         assert_eq!(with_variable(entry), ["error"], "{entry}");
     }

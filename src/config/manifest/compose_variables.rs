@@ -33,8 +33,9 @@ pub(super) fn foreign_syntax(value: Part<'_>) -> Option<(Refusal, Span)> {
             Some(behind_colon) => !behind_colon.starts_with(['-', '+', '?']),
             None => rest.starts_with(['#', '%', '/', '[']),
         };
-        // Other programs have prefixes such as `${env:NAME}`.
-        (is_foreign && name.contains(|c: char| c.is_ascii_uppercase())).then_some(name)
+        // Other programs have prefixes such as `${env:NAME}`, and a password can have `${` by chance.
+        let is_usual_name = name.len() > 2 && !name.contains(|c: char| c.is_ascii_lowercase());
+        (is_foreign && is_usual_name).then_some(name)
     });
     let name = names.next()?.to_owned();
     Some((Refusal::ForeignSyntax { name }, value.span()))

@@ -126,7 +126,7 @@ pub enum FaultKind {
     LostArgument(LostArgument),
     /// `-Dkey: value` in a command line for a shell, which makes two arguments of it.
     ColonInCommand { key: String },
-    /// A document is not valid YAML, so `program` refuses the whole file.
+    /// A document is not valid YAML, so `program` refuses the whole file. That text begins the message.
     InvalidYaml {
         program: &'static str,
         reason: String,
