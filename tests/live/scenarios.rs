@@ -69,6 +69,11 @@ pub(crate) fn runs(rest: u16, job: &str) -> Option<bool> {
     Some(answer["state"] == "RUNNING" && vertices.iter().all(|v| v["status"] == "RUNNING"))
 }
 
+/// The same, but asks until the JobManager answers. On a busy machine, one request can take too long.
+fn runs_on_answer(rest: u16, job: &str) -> bool {
+    wait("an answer about the job", LIMIT, || runs(rest, job))
+}
+
 pub(crate) fn ms(since: Instant) -> i64 {
     i64::try_from(since.elapsed().as_millis()).expect("short")
 }
@@ -339,7 +344,7 @@ fn a_new_jobmanager_knows_no_job_without_high_availability() {
     assert!(forecast.row("jobmanager-fails")["duration_ms"].is_null());
     assert_eq!(forecast.row("jobmanager-fails")["lost"], "all jobs");
     let rest = flink.rest[0];
-    assert_eq!(runs(rest, &job), Some(true));
+    assert!(runs_on_answer(rest, &job));
     flink.kill(0);
     flink.manager(0);
     let jobs = wait("the new JobManager", LIMIT, || {
@@ -392,7 +397,7 @@ fn a_job_across_taskmanagers_fails_at_once() {
             min.expect("a range") <= seen && seen <= max.expect("a range"),
             "{seen} failures, forecast: {range}"
         );
-        assert_eq!(runs(flink.rest[index], &job), Some(true));
+        assert!(runs_on_answer(flink.rest[index], &job));
         println!(
             "Flink {release}: a job across TaskManagers fails after {left} ms, {seen} times of {range}"
         );

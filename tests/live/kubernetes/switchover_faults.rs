@@ -118,9 +118,28 @@ fn the_api_server_goes_away_between_the_writes(stage: &mut Stage) {
     stage.pair.cluster.api.start_again();
 
     let run = wait_for_end(fctl);
+    let leader = stage.pair.wait_until_healthy();
+    let other_log = stage.pair.log_since(mark, 1 - leader);
+    if other_log.contains("granted leadership") {
+        check_after_two_elections(stage, mark, leader, &run);
+        return;
+    }
+
     stage.check_one_leader(mark);
-    let has_moved = stage.pair.leader() != Some(mark.leader);
-    run.exits(if has_moved { 0 } else { 5 });
+    run.exits(if leader == mark.leader { 5 } else { 0 });
+}
+
+/// Flink takes the time for its lease before it reads the ConfigMap. If that request lasts as long as the
+/// outage, the new lease has already expired, and the other JobManager takes it at once. fctl can have seen
+/// either of them, and the first one may exit.
+fn check_after_two_elections(stage: &mut Stage, mark: Mark, leader: usize, run: &Run) {
+    assert!([0, 5].contains(&run.code), "{run:#?}");
+    stage.gateway.statuses();
+    stage.pair.check_restored(mark, leader);
+
+    // The next fault needs a standby.
+    stage.pair.cluster.flink.kill(1 - leader);
+    stage.pair.start_job_manager(1 - leader);
 }
 
 fn fctl_is_killed_between_the_writes(stage: &mut Stage) {
