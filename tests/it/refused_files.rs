@@ -230,7 +230,8 @@ fn the_lines_around_a_refused_place_show_no_secret() {
         pod("      env:\n        - name: API_TOKEN\n          value: hushhush\n\ttty: true");
     let secret = "kind: Secret\nstringData:\n  a: hushhush\n  b: {{ include \"none\" . }}\n  c: |\n    hushhush\n";
     let valid = pod("");
-    for text in [&variable, secret] {
+    let in_block = variable.replace("value: ", "value: |\n\n            ");
+    for text in [&variable, &in_block, secret] {
         let directory = repository(&[CHART, (TEMPLATE, &valid), ("wren/templates/b.yaml", text)]);
         let command = fctl(["validate", "-r", "."]).dir(directory.path());
         let report = command.run().stdout;

@@ -44,6 +44,7 @@ pub(super) fn empty_lib(pods: &[Part<'_>], container: Part<'_>) -> Option<Contai
     is_empty.then(|| ContainerFault::new(FaultKind::EmptyLib, path.span()))
 }
 
+/// True for an init container that only fetches single jars, none of which is Flink's own.
 fn adds_only_named_files(container: Part<'_>) -> bool {
     let image = container.get("image").and_then(Part::text).unwrap_or("");
     let name = file_name(image).split([':', '@']).next().unwrap_or("");

@@ -72,10 +72,19 @@ pub(super) fn owner(document: &str) -> Option<&'static str> {
 pub(super) fn possible_secrets(text: &str) -> impl Iterator<Item = Span> {
     let is_secret_kind = |line: &str| line.contains("kind:") && line.contains("Secret");
     let has_secret = text.lines().any(is_secret_kind);
+    // The column of `value:`, while the following lines can belong to that value.
+    let mut value_column = None;
 
     line_spans(text).filter_map(move |place| {
         let line = &text[place.start..place.end];
-        let start = match line.find("value:") {
+        let indentation = line.len() - line.trim_start().len();
+        let is_blank = indentation == line.len();
+        if value_column.is_some_and(|column| is_blank || indentation > column) {
+            return (!is_blank).then(|| Span::new(place.start + indentation, place.end));
+        }
+
+        value_column = line.find("value:");
+        let start = match value_column {
             Some(at) => at + "value:".len(),
             None if has_secret && line.starts_with([' ', '\t']) => {
                 line.find(": ").map_or(0, |at| at + 1)
@@ -83,7 +92,7 @@ pub(super) fn possible_secrets(text: &str) -> impl Iterator<Item = Span> {
             None => return None,
         };
         let value = line[start..].trim_start();
-        // A key has no value of its own here, and a template prints none that stands in this file.
+        // A key that opens a map has no secret, and neither has an action that only names a value.
         let is_written = !value.is_empty() && !value.ends_with(':') && !is_action(value);
         is_written.then(|| Span::new(place.end - value.len(), place.end))
     })
@@ -91,8 +100,8 @@ pub(super) fn possible_secrets(text: &str) -> impl Iterator<Item = Span> {
 
 /// True for `{{ .Values.name }}`, but not for `{{ "text" | b64enc }}`.
 fn is_action(value: &str) -> bool {
-    let starts_with_name = value
+    let has_only_names = value
         .strip_prefix("{{")
         .is_some_and(|rest| rest.contains("include \"") || !rest.contains('"'));
-    starts_with_name && value.trim_end().ends_with("}}")
+    has_only_names && value.trim_end().ends_with("}}")
 }
