@@ -11,7 +11,7 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
  * Starts a cluster on loopback that has an interval for checkpoints, and submits two jobs through its REST API. Only the client of the
  * second job has an interval, too. It is compiled against the Flink that it runs with: `java -cp JARS Submits.java`.
  *
- * <p>Standard output: a line for each job, with its interval in milliseconds or `none`.
+ * <p>Standard output: a line for each job, with `interval=` and then milliseconds or `none`.
  */
 public final class Submits {
     private static final String INTERVAL = "execution.checkpointing.interval";
@@ -27,8 +27,8 @@ public final class Submits {
         MiniCluster cluster = new MiniCluster(new MiniClusterConfiguration.Builder().setConfiguration(options).build());
         try {
             cluster.start();
-            System.out.println(intervalOfJob(cluster, null));
-            System.out.println(intervalOfJob(cluster, "90 s"));
+            System.out.println("interval=" + intervalOfJob(cluster, null));
+            System.out.println("interval=" + intervalOfJob(cluster, "90 s"));
         } finally {
             cluster.close();
         }

@@ -149,7 +149,10 @@ fn a_job_takes_the_interval_from_its_client() {
 
         // Log4j writes its errors there, too.
         let printed = String::from_utf8_lossy(&output.stdout);
-        let intervals: Vec<&str> = printed.lines().filter(|line| !line.contains(' ')).collect();
+        let intervals: Vec<&str> = printed
+            .lines()
+            .filter_map(|line| line.strip_prefix("interval="))
+            .collect();
         assert_eq!(intervals, ["none", "90000"], "Flink {release}: {output:?}");
     }
 }
