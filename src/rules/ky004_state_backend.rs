@@ -6,7 +6,9 @@ use super::{Findings, Subject};
 use crate::config::{Entry, java, value};
 use crate::flink::catalogue::{Spec, Type};
 use crate::flink::options::STATE_BACKEND;
-use crate::flink::removed_values::{CheckpointStorage, configured_storage};
+use crate::flink::removed_values::{
+    CheckpointStorage, configured_storage, is_own_storage, writes_files,
+};
 use crate::flink::{Version, convert};
 use crate::report::Severity;
 
@@ -31,19 +33,28 @@ const FILE_STORAGE: [&str; 6] = [
 
 /// True if the configured state backend or checkpoint storage reads the option for each job.
 pub(super) fn is_read_for_each_job(key: &str, subject: &Subject<'_>) -> bool {
-    let backend = backend_name(subject);
     if FILE_STORAGE.contains(&key) {
-        // Up to 1.12, the state backend is the storage.
-        let has_files = subject.version() > Version::V1_12
-            || ["filesystem", "rocksdb"].contains(&backend.as_str());
-        let storage = configured_storage(subject.config, subject.version());
-        return has_files && storage == Some(CheckpointStorage::Files);
+        return has_checkpoints_in_files(subject);
     }
 
-    let Some(prefix) = prefix_of(&backend) else {
+    let Some(prefix) = prefix_of(&backend_name(subject)) else {
         return false;
     };
     key.starts_with(prefix) && !key.ends_with(READ_LATER) || INCREMENTAL.contains(&key)
+}
+
+/// True if the configuration makes each job write its checkpoints to files.
+fn has_checkpoints_in_files(subject: &Subject<'_>) -> bool {
+    let version = subject.version();
+    let backend = subject.set(STATE_BACKEND).map(Entry::text);
+    if let Some(backend) = backend.filter(|backend| is_own_storage(backend, version)) {
+        return writes_files(&backend, version);
+    }
+
+    // Up to 1.12, the state backend is the storage.
+    let has_files = version > Version::V1_12
+        || ["filesystem", "rocksdb"].contains(&backend_name(subject).as_str());
+    has_files && configured_storage(subject.config, version) == Some(CheckpointStorage::Files)
 }
 
 /// How the names of Flink's own factory classes end, and the state backends that they create.

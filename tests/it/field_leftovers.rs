@@ -223,6 +223,16 @@ fn the_number_of_buffers_is_not_read_beside_a_size_of_the_network() {
 }
 
 #[test]
+fn the_old_backend_in_memory_reads_no_option_for_files() {
+    let size = format!(
+        "{SIZES}state.checkpoints.dir: hdfs:///wren\nexecution.checkpointing.write-buffer-size: 10 s\n"
+    );
+    assert_eq!(of_file("KY004", &size), ["error"]);
+    let in_memory = format!("{size}state.backend: jobmanager\n");
+    assert_ne!(of_file("KY004", &in_memory), ["error"]);
+}
+
+#[test]
 fn flink_reads_an_indented_line_with_a_complete_key() {
     let text = format!("pipeline:\n  name: orders\n  {TINY}  rest.port: 8081\n");
     assert_eq!(of_file("KY008", &text), ["error"]);

@@ -19,7 +19,7 @@ use std::process::Command;
 const RELEASES: &str = "1.12.5 1.17.2 1.20.5 2.3.0";
 
 /// Errors that are not about a start, or about something that `Starts.java` does not ask.
-const OTHER_ERRORS: [&str; 19] = [
+const OTHER_ERRORS: [&str; 20] = [
     // Only clients read it.
     "for `execution.target`",
     // The processes start without an option, for example without high availability.
@@ -44,6 +44,8 @@ const OTHER_ERRORS: [&str; 19] = [
     "HA008",
     // The Kubernetes API server refuses the name.
     "HA022",
+    // The election on Kubernetes fails after the start.
+    "HA023",
     // Flink starts with one server and another path.
     "there can be only one chroot",
     // A list in YAML is a text with brackets for the ZooKeeper client.
