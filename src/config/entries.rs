@@ -80,6 +80,24 @@ pub struct Note {
     pub span: Span,
 }
 
+/// A key with which other keys begin: `state.backend` beside `state.backend.incremental`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NestedKey {
+    pub key: String,
+    pub longer_keys: Vec<String>,
+    pub outcome: Nesting,
+}
+
+/// What the start script of an image makes of a [`NestedKey`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Nesting {
+    DropsLongerKeys,
+    /// The script writes an error message into `config.yaml`.
+    BreaksFile,
+    /// One of the two others.
+    Either,
+}
+
 /// The kinds of [`Note`]. Exactly one rule reports each of them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NoteKind {
@@ -119,6 +137,8 @@ pub enum NoteKind {
     EqualsInProperties(String),
     /// The start script removes the spaces inside of the value of this key in `FLINK_PROPERTIES`.
     SpacesInProperties(String),
+    /// Other keys begin with a key of `FLINK_PROPERTIES`, or with one of the image.
+    NestedInProperties(Box<NestedKey>),
     /// `FLINK_PROPERTIES` is a map in a compose file, which Docker Compose refuses.
     RefusedByCompose,
     /// `spec.flinkConfiguration` is one text, which the Flink Kubernetes operator refuses.

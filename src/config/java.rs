@@ -5,6 +5,16 @@ pub fn trim(text: &str) -> &str {
     text.trim_matches(|c| c <= ' ')
 }
 
+/// The bucket of a key in a `HashMap` that has grown to this many keys. Java iterates in the order of the buckets.
+pub fn hash_map_bucket(key: &str, key_count: usize) -> usize {
+    let add = |hash: u32, unit: u16| hash.wrapping_mul(31).wrapping_add(unit.into());
+    let hash = key.encode_utf16().fold(0, add);
+
+    // The table doubles when it is more than three quarters full.
+    let buckets = (key_count * 4).div_ceil(3).next_power_of_two().max(16);
+    (hash ^ (hash >> 16)) as usize % buckets
+}
+
 /// `Character.isWhitespace(char)`.
 pub fn is_whitespace(c: char) -> bool {
     matches!(c, '\t'..='\r' | '\u{1c}'..='\u{1f}' | ' ' | '\u{1680}' | '\u{2000}'..='\u{2006}'

@@ -28,7 +28,9 @@ pub mod yaml;
 mod yarn_site;
 pub mod zoo_cfg;
 
-pub use entries::{Block, Config, Entry, Load, Note, NoteKind, Origin, Raw, Reader};
+pub use entries::{
+    Block, Config, Entry, Load, NestedKey, Nesting, Note, NoteKind, Origin, Raw, Reader,
+};
 pub use source::{Source, Span};
 pub use yarn_site::{AttemptsProblem, ResourceManager};
 

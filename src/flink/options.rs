@@ -90,6 +90,8 @@ pub const RETAINED: RenamedOption = [
 ];
 /// What stores the state of running jobs.
 pub const STATE_BACKEND: RenamedOption = ["state.backend.type", "state.backend"];
+/// The flags of each JVM that Flink starts.
+pub const JVM_FLAGS: RenamedOption = ["env.java.opts.all", "env.java.opts"];
 
 /// The current key of an option that was renamed, and the key before that.
 pub type RenamedOption = [&'static str; 2];

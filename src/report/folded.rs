@@ -37,6 +37,8 @@ struct Note {
     file: Option<FileId>,
     /// The name of the first file, not yet masked.
     file_name: String,
+    /// The name of the last file that was counted, if that is another one.
+    last_file_name: Option<String>,
     /// The lines with findings in the first file.
     lines: BTreeSet<usize>,
     /// True if the title of the report does not say which file it is, because several were merged.
@@ -81,6 +83,7 @@ impl Notes {
                 files: 1,
                 file,
                 file_name: source.map_or_else(String::new, |source| source.name.clone()),
+                last_file_name: None,
                 lines: BTreeSet::new(),
                 needs_file_name: false,
             };
@@ -119,14 +122,7 @@ impl Notes {
         for note in other.0 {
             match self.find(note.cost_rank, note.rule) {
                 Err(index) => self.0.insert(index, note),
-                Ok(index) => {
-                    let existing = &mut self.0[index];
-                    existing.count += note.count;
-                    existing.files += note.files;
-                    if existing.cure != note.cure {
-                        existing.cure.clear();
-                    }
-                }
+                Ok(index) => self.0[index].add(note),
             }
         }
     }
@@ -182,6 +178,22 @@ impl Notes {
 }
 
 impl Note {
+    /// Adds the findings in later configurations. The first of these can be in the same file.
+    fn add(&mut self, other: Self) {
+        let last_name = self.last_file_name.as_ref().unwrap_or(&self.file_name);
+        let is_same_file = *last_name == other.file_name;
+        self.count += other.count;
+        self.files += other.files - usize::from(is_same_file);
+        if self.files == 1 {
+            self.lines.extend(other.lines);
+        }
+
+        if self.cure != other.cure {
+            self.cure.clear();
+        }
+        self.last_file_name = other.last_file_name.or(Some(other.file_name));
+    }
+
     /// `conf/flink-conf.yaml, lines 3, 7 and 12`; `12 files`.
     fn place_text(&self, names_file: bool) -> String {
         if self.files > 1 {

@@ -63,8 +63,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 ),
                 "correct the name, or define it in `templates/_helpers.tpl`",
             ),
+            FaultKind::HyphenInTemplate if is_variable(subject.source.slice(fault.place)) => (
+                "the name of a variable has a hyphen: Helm refuses the chart".to_owned(),
+                "write `_` instead of `-` in each place where the template uses the variable",
+            ),
             FaultKind::HyphenInTemplate => (
-                "the name of a field or a variable has a hyphen: Helm refuses the chart".to_owned(),
+                "the name of a field has a hyphen: Helm refuses the chart".to_owned(),
                 "rename it, or read a value with `index`: `index .Values \"task-slots\"`",
             ),
             _ => continue,
@@ -73,6 +77,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .at(Severity::Error, fault.place, message)
             .help(help);
     }
+}
+
+/// True for `$job-name`, and false for `$.Values.job-name`.
+fn is_variable(name: &str) -> bool {
+    let mut parts = name.split('-');
+    parts.next().is_some_and(|start| !start.contains('.'))
 }
 
 fn problem_and_help(reason: &str) -> (&str, &str) {

@@ -42,6 +42,10 @@ whose script can be another one.",
     check: Check::Config(check),
 };
 
+/// The help for flags that do not reach the JVM through `FLINK_PROPERTIES`.
+pub(super) const JVM_ARGS_HELP: &str =
+    "delete this line, and set the flags in the variable JVM_ARGS of the containers that need them";
+
 /// The options whose flags a container can also get from `JVM_ARGS`.
 const FOR_PROCESSES: [&str; 4] = [
     "env.java.opts",
@@ -51,7 +55,7 @@ const FOR_PROCESSES: [&str; 4] = [
 ];
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    let Some(severity) = severity(subject) else {
+    let Some(severity) = severity_for_script(subject) else {
         return;
     };
 
@@ -94,8 +98,9 @@ fn is_meant_for_flink(subject: &Subject<'_>, key: &str) -> bool {
         || catalogue::meaning_of_key(key, subject.version()) != KeyMeaning::Unknown
 }
 
-/// `None` unless a container passes the variable to a start script that can be Flink's own.
-fn severity(subject: &Subject<'_>) -> Option<Severity> {
+/// `None` unless a container passes the variable to a start script that can be Flink's own. An info if fctl
+/// is not sure of that.
+pub(super) fn severity_for_script(subject: &Subject<'_>) -> Option<Severity> {
     let started = &subject.target.started;
     let maker = started.processes.first()?.image_maker;
     let mut faults = started.faults.iter();
@@ -117,7 +122,7 @@ fn spaces_help_text(subject: &Subject<'_>, key: &str) -> &'static str {
     let entry = subject.config.get(key);
     let sets_heap = entry.is_some_and(|entry| entry.text().contains("-Xmx"));
     if FOR_PROCESSES.contains(&key) && !sets_heap {
-        "delete this line, and set the flags in the variable JVM_ARGS of the containers that need them"
+        JVM_ARGS_HELP
     } else {
         "move this line into a configuration file that the container mounts"
     }

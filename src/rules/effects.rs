@@ -18,11 +18,13 @@ const LOST_LINES: [&str; 5] = ["CF001", "CF002", "CF008", "KY001", "KY003"];
 
 /// Rules about a value, each with the rules that only tell a consequence for the same option.
 #[rustfmt::skip]
-const SAME_OPTION: [(&str, &[&str]); 4] = [
+const SAME_OPTION: [(&str, &[&str]); 5] = [
     // A value that continues on lines that Flink ignores.
     ("CF001", &["KY015", "KY004", "CF006", "HA005", "HA006"]),
     // Quotes that are part of the value.
     ("CF006", &["KY004", "HA002", "HA005", "HA008", "HA022", "CP005", "CP006", "RS008"]),
+    // An old name with which other keys begin.
+    ("CF023", &["KY002", "KY007"]),
     // A number without a unit.
     ("KY005", &["KY004", "KY008", "RS006"]),
     // An option under two names.

@@ -1,7 +1,7 @@
 //! What the rules about keys have in common.
 
 use super::subject::Subject;
-use crate::config::manifest::{ConfigSource, FlinkProcess};
+use crate::config::manifest::{ConfigSource, FlinkProcess, path_of_file_uri};
 use crate::config::value;
 use crate::config::{Entry, Origin, Span};
 use crate::flink::catalogue::{KeyMeaning, Spec, meaning_of_key};
@@ -179,7 +179,24 @@ fn storage_text(subject: &Subject<'_>, is_in_container: bool) -> String {
     } else {
         "hdfs:///flink"
     };
-    own_storage(subject).unwrap_or_else(|| usual.to_owned())
+    let own = own_storage(subject).or_else(|| shared_volume(subject));
+    own.unwrap_or_else(|| usual.to_owned())
+}
+
+/// `file:///data`, if a FlinkDeployment keeps other directories on a volume there that all its pods share.
+/// That needs no plugin.
+fn shared_volume(subject: &Subject<'_>) -> Option<String> {
+    let deployment = subject.flink_deployment()?;
+    let mut directories = options::recovery_directories(subject.config, subject.version());
+    directories.find_map(|entry| {
+        let path = path_of_file_uri(&entry.text())?;
+        let (parent, _) = path.trim_end_matches('/').rsplit_once('/')?;
+        let is_plain = parent
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || "/-._".contains(c));
+        let is_shared = matches!(deployment.volume(parent)?, "persistentVolumeClaim" | "nfs");
+        (is_plain && is_shared).then(|| format!("file://{parent}"))
+    })
 }
 
 /// A directory for Flink on the file system that the configuration uses for other directories:

@@ -1,9 +1,12 @@
 //! KY007: an option that is set under two of its names.
 
+use super::cf022_changed_properties::JVM_ARGS_HELP;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::ImageMaker;
 use crate::config::{Entry, Origin};
 use crate::flink::Version;
 use crate::flink::catalogue::{self, Spec};
+use crate::flink::options;
 use crate::flink::same_value::have_same_value;
 use crate::flink::shipped::is_shipped;
 use crate::flink::target::Deployment;
@@ -22,7 +25,8 @@ wins. The current name wins over old ones. Among old names, the one that the Fli
 if both have the same value, and for a directory under a name that was already old in Flink 1.12.
 
 Also `jobmanager.heap.size` and `taskmanager.heap.size` beside the option that replaced them. That is an info if they
-still have the value with which old Flink versions came.
+still have the value with which old Flink versions came. And `env.java.opts` in `FLINK_PROPERTIES` for the image of
+1.18, whose own file has `env.java.opts.all`.
 
 ## Why it matters
 A change of the line that loses has no effect. Two cases are easy to miss. `-D` with an old name cannot override a file
@@ -70,6 +74,27 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
     for process in ["jobmanager", "taskmanager"] {
         check_old_heap_size(subject, findings, process);
+    }
+    check_old_jvm_flags(subject, findings);
+}
+
+/// The image of 1.18 has `env.java.opts.all` in its file. CF023 reports what later images do.
+fn check_old_jvm_flags(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let [current_name, old_name] = options::JVM_FLAGS;
+    let mut processes = subject.target.started.processes.iter();
+    let has_image_flags = subject.version() == Version::V1_18
+        && subject.is_release_sure()
+        && subject.config.get(current_name).is_none()
+        && processes
+            .any(|process| process.keeps_image_file() && process.image_maker == ImageMaker::Flink);
+
+    let entry = subject.config.get(old_name);
+    if let Some(entry) = entry.filter(|entry| has_image_flags && entry.origin == Origin::File) {
+        let message =
+            format!("`{old_name}` has no effect: the image's own file has `{current_name}`");
+        findings
+            .entry(Severity::Warning, entry, message)
+            .help(JVM_ARGS_HELP);
     }
 }
 

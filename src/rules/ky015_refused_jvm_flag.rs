@@ -3,7 +3,7 @@
 use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
-use crate::flink::options::RenamedOption;
+use crate::flink::options::JVM_FLAGS;
 use crate::flink::{Version, java};
 use crate::report::Severity;
 
@@ -42,11 +42,8 @@ name another one. The flags were tried with the JVMs of Java 8, 11, 17 and 21.",
     check: Check::Config(check),
 };
 
-/// The flags of every process of Flink.
-const ALL_PROCESSES: RenamedOption = ["env.java.opts.all", "env.java.opts"];
-
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    let general = subject.set(ALL_PROCESSES);
+    let general = subject.set(JVM_FLAGS);
     let general_text = general.map_or_else(String::new, |entry| subject.shown(entry));
     let general_flags = split_flags(&general_text);
     let failure = "neither JobManager nor TaskManager starts";

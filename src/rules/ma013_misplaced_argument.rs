@@ -188,7 +188,7 @@ fn lost_message(argument: &LostArgument) -> LostMessage {
             message: format!(
                 "`jobmanager` starts a session cluster without a job: `{option}` has no effect"
             ),
-            help: "write `standalone-job` instead of `jobmanager`".to_owned(),
+            help: "write `standalone-job` instead of `jobmanager`; or delete the arguments of the job, if a client submits it".to_owned(),
         },
     }
 }

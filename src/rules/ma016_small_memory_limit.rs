@@ -180,8 +180,10 @@ fn process_size_mb(subject: &Subject<'_>, process: &FlinkProcess) -> Option<u64>
     }
 
     let size_mb = |config: &Config| configured_size_mb(subject, config, process.role);
-    let with_image = with_image_size(subject, process).and_then(|config| size_mb(&config));
-    with_image.or_else(|| size_mb(subject.config))
+    // For a built image, `FaultKind::SmallLimit` already has the size of its base.
+    let with_image = with_image_size(subject, process).filter(|_| !process.is_built);
+    let size_with_image = with_image.and_then(|config| size_mb(&config));
+    size_with_image.or_else(|| size_mb(subject.config))
 }
 
 /// The size in `jobmanager.heap.size` or `taskmanager.heap.size`, for a Flink before 1.12. The process

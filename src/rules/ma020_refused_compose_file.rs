@@ -27,6 +27,8 @@ Compose files that start Flink:
   that exists from the root of the repository is accepted, because `--project-directory` can make paths start there.
 - A Dockerfile has no `FROM`, has `|| true` in a `COPY`, or adds the user or group `flink` to Flink's image, which has both.
 - A Dockerfile calls pip in Flink's image, which has no Python, and no earlier command can have installed it.
+- A Dockerfile installs `pyflink` instead of `apache-flink`, also through a file with requirements. This is a warning if it
+  names no version: pip then installs another project.
 - The tag of Flink's image names a version of Java or Scala that the Flink version does not have, such as `1.17-java17`,
   or a patch release that does not exist, such as `1.18.3`.
 
@@ -66,11 +68,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
         let (message, help) = message_and_help(refusal);
-        // People can start only some of the services.
-        let severity = if matches!(refusal, Refusal::SharedPort { .. }) {
-            Severity::Warning
-        } else {
-            Severity::Error
+        let severity = match refusal {
+            // People can start only some of the services, and `flink run` brings a PyFlink of its own.
+            Refusal::SharedPort { .. } | Refusal::Image(ImageFault::OtherPyflink) => {
+                Severity::Warning
+            }
+            _ => Severity::Error,
         };
         findings
             .at(severity, fault.place, message)
@@ -118,6 +121,8 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
     }
 }
 
+const PYFLINK_HELP: &str = "install `apache-flink` instead, in the version of Flink in the image";
+
 fn image_message_and_help(fault: &ImageFault) -> (String, String) {
     match fault {
         ImageFault::NoBase { path } => (
@@ -155,6 +160,14 @@ fn image_message_and_help(fault: &ImageFault) -> (String, String) {
         ImageFault::MissingPip => (
             "the Dockerfile calls pip, but Flink's image has no Python: Docker Compose cannot build the image".to_owned(),
             "install python3 and python3-pip with apt-get before that command".to_owned(),
+        ),
+        ImageFault::NoSuchPyflink => (
+            "the Dockerfile installs a version of `pyflink` that PyPI does not have: Docker Compose cannot build the image".to_owned(),
+            PYFLINK_HELP.to_owned(),
+        ),
+        ImageFault::OtherPyflink => (
+            "the Dockerfile installs `pyflink`, which is another project on PyPI: Python does not get PyFlink".to_owned(),
+            PYFLINK_HELP.to_owned(),
         ),
         ImageFault::UnpublishedTag { image, part } => (
             format!("the Flink project does not publish `{image}`: Docker cannot pull the image"),

@@ -23,6 +23,7 @@ mod cf019_unread_values;
 mod cf020_open_last_line;
 mod cf021_refused_document;
 mod cf022_changed_properties;
+mod cf023_nested_key;
 mod characters;
 mod cluster_rule;
 pub mod clusters;
@@ -297,6 +298,7 @@ pub static RULES: &[&Rule] = &[
     &cf020_open_last_line::RULE,
     &cf021_refused_document::RULE,
     &cf022_changed_properties::RULE,
+    &cf023_nested_key::RULE,
     &cp001_missing_checkpoint_dir::RULE,
     &cp003_single_checkpoint::RULE,
     &cp004_shared_job_directory::RULE,

@@ -135,7 +135,7 @@ fn variable_message(fault: &FaultKind) -> Option<VariableMessage> {
                     counted(*others, "other variable")
                 ),
             },
-            right_place_text(option, place),
+            right_place_text(if *others == 0 { option } else { "" }, place),
         ),
         FaultKind::OptionAsVariable {
             option,

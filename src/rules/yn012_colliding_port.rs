@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
-use crate::flink::options::RenamedOption;
+use crate::flink::options::JVM_FLAGS;
 use crate::flink::target::Deployment;
 use crate::report::Severity;
 
@@ -59,9 +59,6 @@ const JOB_MANAGER_PORTS: [&str; 3] = [
     "blob.server.port",
     "yarn.application-master.port",
 ];
-
-/// The options of each JVM that Flink starts.
-const JVM_OPTIONS: RenamedOption = ["env.java.opts.all", "env.java.opts"];
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     super::yn012_job_manager_ports::check(subject, findings);
@@ -161,7 +158,7 @@ fn has_repeated_worker(subject: &Subject<'_>) -> bool {
 
 fn check_jvm_options(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let entries = [
-        subject.set(JVM_OPTIONS),
+        subject.set(JVM_FLAGS),
         subject.found("env.java.opts.taskmanager"),
     ];
     for entry in entries.into_iter().flatten() {

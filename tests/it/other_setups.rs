@@ -100,17 +100,19 @@ spec:
           volumeMounts: [{name: conf, mountPath: /opt/flink/conf}]
       volumes: [{name: conf, configMap: {name: ibis}}]
 ";
-    let check = |kind: &str| {
+    let check = |kind: &str, role: &str, account: &str| {
         let binding =
-            format!("kind: {kind}\nroleRef: {{name: edit}}\nsubjects: [{{name: flink}}]\n");
+            format!("kind: {kind}\nroleRef: {{name: {role}}}\nsubjects: [{{name: {account}}}]\n");
         severities(
             "HA031",
             &[GIT, ("ibis.yaml", cluster), ("role.yaml", &binding)],
         )
     };
 
-    assert_eq!(check("ClusterRoleBinding"), ["info"]);
-    assert_eq!(check("RoleBinding"), ["warning"]);
+    assert_eq!(check("ClusterRoleBinding", "edit", "flink"), ["info"]);
+    assert_eq!(check("RoleBinding", "edit", "flink"), ["warning"]);
+    assert_eq!(check("ClusterRoleBinding", "view", "flink"), ["warning"]);
+    assert_eq!(check("ClusterRoleBinding", "edit", "ibis"), ["warning"]);
 }
 
 #[test]

@@ -96,6 +96,20 @@ fn a_template_includes_an_undefined_one() {
 }
 
 #[test]
+fn only_a_value_can_be_read_with_index() {
+    let advises_index = |action: &str| {
+        let finding = first_finding(&pod(&format!("      workingDir: /a{action}")), &[]);
+        finding["help"]
+            .as_str()
+            .expect("a text")
+            .contains("`index`")
+    };
+    assert!(advises_index("{{ .Values.work-dir }}"));
+    assert!(advises_index("{{ $.Values.work-dir }}"));
+    assert!(!advises_index("{{ $work-dir := 1 }}"));
+}
+
+#[test]
 fn a_name_in_a_template_has_a_hyphen() {
     let check = |action: &str| in_chart(&pod(&format!("      workingDir: /a{action}")), &[]);
     for action in [

@@ -69,6 +69,8 @@ fn no_option_names_the_volume_for_checkpoints() {
     assert_eq!(check("", "env.execute();", ""), NONE);
     let backend = format!("{JOB}env.set_state_backend(RocksDBStateBackend(path))");
     assert_eq!(check("", &backend, ""), NONE);
+    let of_models = with_options("", "volumes: [/srv/wren:/models/checkpoints]");
+    assert_eq!(in_compose("CP001", &of_models, &[("Job.java", JOB)]), NONE);
     let compose = with_options("", "volumes: [/srv/wren:/checkpoints]");
     for name in ["Makefile", ".env"] {
         let files = [("Job.java", JOB), (name, "A=-Dstate.checkpoints.dir=$B")];

@@ -34,6 +34,7 @@ pub(crate) fn classes() -> &'static Path {
                     "S3Keys",
                     "Values",
                     "Maps",
+                    "NestedKeys",
                     "Starts",
                     "Operator",
                     "SessionJobs",

@@ -97,6 +97,7 @@ fn a_job_calls_kafka_unless_fctl_warns() {
 
     for (release, connector) in [
         ("1.18.1", "1.17.1"),
+        ("1.19.3", "1.17.1"),
         ("1.19.3", "3.2.0-1.19"),
         ("1.20.5", "1.17.1"),
     ] {

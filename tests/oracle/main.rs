@@ -32,6 +32,7 @@ mod mended;
 mod migrate;
 mod mistake_kinds;
 mod mistakes;
+mod nested_keys;
 mod operator;
 mod payloads;
 mod quotes;

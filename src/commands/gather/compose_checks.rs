@@ -1,6 +1,6 @@
 //! Checks faults of a compose file that depend on the files around it.
 
-use super::containers::{read_text, services_of};
+use super::containers::{DescribedContainer, read_text, services_of};
 use super::env_file::published_secret;
 use super::failing_build::{check_builds, is_missing_context, is_missing_file};
 use super::file_text::FileText;
@@ -16,8 +16,8 @@ use super::replaced_script::{add_replaced_scripts, dockerfile_program};
 use super::s3_server::missing_s3_option;
 use super::service_directories::unwritable_directories;
 use crate::config::manifest::{
-    ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault, ImageVersion,
-    Manifest, Refusal, contains_any, names_of_size,
+    ConfigSource, ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault,
+    ImageMaker, ImageVersion, Manifest, Refusal, contains_any, names_of_size,
 };
 use crate::flink::Version;
 use crate::flink::options::INTERVAL;
@@ -144,7 +144,7 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
 /// Adds what the files around a compose file say about its services.
 fn complete_services(file: &ConfigFile, manifest: &mut Manifest, is_merged: impl Fn() -> bool) {
     for inner in &mut manifest.inner {
-        complete_built_processes(file, inner);
+        complete_built_processes(file, inner, &is_merged);
         add_storage_faults(file, inner);
 
         let mut entries = inner.config.entries.iter();
@@ -215,16 +215,38 @@ fn add_storage_faults(file: &ConfigFile, inner: &mut EmbeddedConfig) {
 }
 
 /// Gives the processes with a built image what is known from its Dockerfile.
-fn complete_built_processes(file: &ConfigFile, inner: &mut EmbeddedConfig) {
+fn complete_built_processes(
+    file: &ConfigFile,
+    inner: &mut EmbeddedConfig,
+    is_merged: impl Fn() -> bool,
+) {
     for process in &mut inner.started.processes {
         let service = process.service.as_deref();
         let container = service.and_then(|service| find_built_service(file, service));
-        if let Some(known) = container.and_then(|container| container.process.clone()) {
-            let process = Arc::make_mut(process);
-            process.plugins.clone_from(&known.plugins);
-            process.calls_itself = known.calls_itself;
+        let Some((container, known)) = container
+            .as_ref()
+            .and_then(|c| Some((c, c.process.as_ref()?)))
+        else {
+            continue;
+        };
+
+        let process = Arc::make_mut(process);
+        process.plugins.clone_from(&known.plugins);
+        process.calls_itself = known.calls_itself;
+        if has_file_of_base(container) && !process.may_mount_config() && !is_merged() {
+            process.config_source = ConfigSource::Image;
+            process.image_maker = ImageMaker::Flink;
         }
     }
+}
+
+/// True if a service with a built image starts Flink with the same options as its base would.
+fn has_file_of_base(container: &DescribedContainer) -> bool {
+    let derived = container.built_image.as_ref().and_then(DerivedImage::of);
+    let mut builds = container.build.iter();
+    derived.is_some_and(|image| image.keeps_configuration() && image.keeps_jvm_flags())
+        && container.config_files.is_empty()
+        && builds.all(|build| !build.has_unknown_args)
 }
 
 /// Another file can give the services another image, or further plugins.

@@ -5,6 +5,7 @@ use super::copy_source::path_in_context;
 use super::directory_names::is_dockerfile_name;
 use super::files_around::is_never_created;
 use super::job_code::JobCode;
+use super::python_package::other_package;
 use super::readers::find_service;
 use crate::config::manifest::{
     ContainerFault, DerivedImage, FaultKind, ImageFault, ImageVersion, Refusal, build_failure,
@@ -40,9 +41,11 @@ pub(super) fn check_builds(
             continue;
         };
         let container = find_service(file, service);
-        let Some(kind) =
-            container.and_then(|c| failure(&c, &file.bounds).or_else(|| old_job(file, &c)))
-        else {
+        let Some(kind) = container.and_then(|container| {
+            failure(&container, &file.bounds)
+                .or_else(|| old_job(file, &container))
+                .or_else(|| other_package(&container, &file.bounds).map(FaultKind::from))
+        }) else {
             continue;
         };
         // Another compose file can name another Dockerfile.

@@ -53,6 +53,7 @@ fn unused_volume(
     bounds: &Bounds,
 ) -> Option<FaultKind> {
     let mut targets = job_manager.volumes.iter().map(|volume| &volume.target);
+    // Machine learning has checkpoints of models.
     let path = targets
         .find(|target| target.contains("checkpoint") && !target.contains("model"))?
         .clone();

@@ -47,6 +47,7 @@ mod overlays;
 mod project;
 mod project_files;
 mod project_image;
+mod python_package;
 pub(crate) mod read_store;
 mod readers;
 mod refused_chart;

@@ -352,6 +352,7 @@ pub(super) fn read_service(
             process.config_source
         },
         service: Some(name.to_owned()),
+        is_built: file.is_built(service),
         replicas: replicas.and_then(PlacedText::of),
         has_own_network: file.has_own_network(name, service),
         has_own_localhost: file.has_own_localhost(name, service),

@@ -338,6 +338,10 @@ pub enum ImageFault {
     ExistingUser { program: String },
     /// The Dockerfile calls pip, and neither its base nor an earlier command has installed it.
     MissingPip,
+    /// The Dockerfile installs a version of `pyflink` that only `apache-flink` has.
+    NoSuchPyflink,
+    /// The Dockerfile installs `pyflink` in the place of `apache-flink`. The build itself succeeds.
+    OtherPyflink,
     /// The Flink project publishes this Flink version without this part of a tag: `java17`.
     UnpublishedTag { image: String, part: String },
     /// The tag names a patch release after the `last` one.

@@ -92,6 +92,11 @@ impl<'a> DerivedImage<'a> {
         self.shows_changes() && !self.mentions(&CONFIG_WORDS)
     }
 
+    /// True if no variable gives flags or a size to the JVM.
+    pub fn keeps_jvm_flags(self) -> bool {
+        !self.mentions(&["add-opens", "_heap", "java_opts", "jvm_args"])
+    }
+
     /// True if a process finds its JobManager as it would with the base: commands only append other options.
     pub fn keeps_address(self) -> bool {
         let mut changes = self

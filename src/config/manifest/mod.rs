@@ -46,6 +46,7 @@ mod link_related;
 mod lost_argument;
 mod memory_limit;
 mod names;
+mod nested_keys;
 mod object;
 mod object_name;
 mod option_map;

@@ -60,6 +60,7 @@ pub fn absent_plugins_of_base(jars: &str, base: &ImageVersion) -> Option<FaultKi
     let mut fault = absent_jars(jars, base).into_iter().next()?;
     let FaultKind::AbsentPlugin {
         reason: reason @ PluginFault::OtherVersion,
+        help,
         ..
     } = &mut fault
     else {
@@ -67,6 +68,8 @@ pub fn absent_plugins_of_base(jars: &str, base: &ImageVersion) -> Option<FaultKi
     };
 
     *reason = PluginFault::OtherVersionInBase;
+    // In the place of the pod's image, Flink's would lack what the Dockerfile adds.
+    *help = help.replace(USE_IMAGE, "base the Dockerfile on");
     (is_related && base.is_official).then_some(fault)
 }
 
@@ -134,13 +137,15 @@ pub(super) fn absent_copied_jar(jar: &str, base: &ImageVersion) -> Option<FaultK
     })
 }
 
+const USE_IMAGE: &str = "use the image";
+
 /// ``use the image `flink:1.15.4`, and write `flink-s3-fs-hadoop-1.15.4.jar` ``
 fn help_text(group: &[AbsentJar]) -> String {
     let names: Vec<&str> = group.iter().filter_map(|jar| jar.name.as_deref()).collect();
     let names = names.join("` and `");
     match group.first().and_then(|jar| jar.image.as_ref()) {
-        Some(image) if names.is_empty() => format!("use the image `{image}`"),
-        Some(image) => format!("use the image `{image}`, and write `{names}`"),
+        Some(image) if names.is_empty() => format!("{USE_IMAGE} `{image}`"),
+        Some(image) => format!("{USE_IMAGE} `{image}`, and write `{names}`"),
         None => format!("write `{names}`"),
     }
 }

@@ -84,6 +84,8 @@ pub struct FlinkProcess {
     pub calls_itself: bool,
     /// True if a shell runs other commands first. They can add jars, and change who owns a directory.
     pub is_prepared: bool,
+    /// True if a compose file builds the image.
+    pub is_built: bool,
     /// The options that the arguments of the container set, or should set.
     pub properties: Vec<Property>,
     /// The node of the text in `FLINK_PROPERTIES`, which can be an alias.
@@ -124,6 +126,11 @@ impl FlinkProcess {
     /// True if a volume can hide the configuration of the image.
     pub fn may_mount_config(&self) -> bool {
         self.mounts.iter().any(|mount| mount.path.contains("conf"))
+    }
+
+    /// True if the container mounts no configuration, so that it has the file of its image.
+    pub fn keeps_image_file(&self) -> bool {
+        self.config_source == ConfigSource::Image && !self.may_mount_config()
     }
 
     /// The ConfigMap with the options of the process, as a file or in a variable.

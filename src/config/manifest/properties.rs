@@ -2,6 +2,7 @@
 //! `docker-entrypoint.sh`): they remove the spaces of each line, cut it at its first colon, and give it
 //! to Flink as `-Dkey=value`. Up to 1.18 they append the lines to `flink-conf.yaml`.
 
+use super::nested_keys::nested_keys;
 use crate::config::entries::{Config, Entry, Load, Note, NoteKind, Origin, Raw};
 use crate::config::java;
 use crate::config::secrets::is_sensitive;
@@ -23,6 +24,7 @@ pub(super) fn read(text: &str) -> Config {
             config.entries.push(entry);
         }
     }
+    config.notes.extend(nested_keys(text));
     config
 }
 

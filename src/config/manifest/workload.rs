@@ -357,6 +357,7 @@ impl ContainerSetup<'_> {
                 && role == Role::TaskManager
                 && self.variable("JOB_MANAGER_RPC_ADDRESS").is_none(),
             is_prepared,
+            is_built: false,
             properties_source: None,
             opens_packages: self.opens_packages(),
             is_sample: arguments.iter().any(|word| is_sample_argument(&word.text)),
