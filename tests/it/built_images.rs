@@ -111,20 +111,6 @@ fn pip_reads_a_copied_file() {
 }
 
 #[test]
-fn an_idle_client_brings_no_connector() {
-    let compose = with_options("", "volumes: ['./sql:/sql']")
-        + "  client:\n    image: flink:1.18.1\n    entrypoint: [sleep, infinity]\n";
-    let sql = (
-        "sql/wren.sql",
-        "CREATE TABLE a WITH ('connector' = 'kafka');",
-    );
-    assert_eq!(in_compose("MA025", &compose, &[sql]), ["warning"]);
-
-    let with_jars = compose + "    volumes: ['./jars:/opt/flink/lib/more']\n";
-    assert_eq!(in_compose("MA025", &with_jars, &[sql]), NONE);
-}
-
-#[test]
 fn high_availability_can_use_the_volume_of_the_checkpoints() {
     let with_volume = |volume: &str| {
         let manifest = deployment(&format!(

@@ -143,9 +143,7 @@ fn has_only_jars_of_flink(service: &DescribedContainer) -> bool {
     let derived = service.built_image.as_ref().and_then(DerivedImage::of);
     let targets = service.volumes.iter().map(|volume| &volume.target);
     let mut texts = targets.chain(&service.variables.command);
-    // With an `entrypoint` of its own, a service can be a client.
-    let is_official = !service.is_built && service.image.iter().any(|image| image.is_official);
-    (is_official || derived.is_some_and(DerivedImage::keeps_jars))
+    (service.has_official_image || derived.is_some_and(DerivedImage::keeps_jars))
         && !texts.any(|text| contains_any(text, &JAR_WORDS) || text == "/opt/flink")
 }
 
