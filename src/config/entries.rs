@@ -80,7 +80,7 @@ pub struct Note {
     pub span: Span,
 }
 
-/// A key with which other keys begin: `state.backend` beside `state.backend.incremental`.
+/// A key that is a prefix of other keys: `state.backend` beside `state.backend.incremental`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NestedKey {
     pub key: String,
@@ -94,7 +94,7 @@ pub enum Nesting {
     DropsLongerKeys,
     /// The script writes an error message into `config.yaml`.
     BreaksFile,
-    /// One of the two others.
+    /// fctl cannot tell whether the script drops the keys or breaks the file.
     Either,
 }
 
@@ -137,7 +137,7 @@ pub enum NoteKind {
     EqualsInProperties(String),
     /// The start script removes the spaces inside of the value of this key in `FLINK_PROPERTIES`.
     SpacesInProperties(String),
-    /// Other keys begin with a key of `FLINK_PROPERTIES`, or with one of the image.
+    /// A key of `FLINK_PROPERTIES` or of the image is a prefix of other keys.
     NestedInProperties(Box<NestedKey>),
     /// `FLINK_PROPERTIES` is a map in a compose file, which Docker Compose refuses.
     RefusedByCompose,

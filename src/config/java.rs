@@ -5,7 +5,8 @@ pub fn trim(text: &str) -> &str {
     text.trim_matches(|c| c <= ' ')
 }
 
-/// The bucket of a key in a `HashMap` that has grown to this many keys. Java iterates in the order of the buckets.
+/// The bucket of a key in a `HashMap` that has grown to this many keys. Java iterates in the
+/// order of the buckets.
 pub fn hash_map_bucket(key: &str, key_count: usize) -> usize {
     let add = |hash: u32, unit: u16| hash.wrapping_mul(31).wrapping_add(unit.into());
     let hash = key.encode_utf16().fold(0, add);

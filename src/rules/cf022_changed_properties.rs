@@ -42,10 +42,6 @@ whose script can be another one.",
     check: Check::Config(check),
 };
 
-/// The help for flags that do not reach the JVM through `FLINK_PROPERTIES`.
-pub(super) const JVM_ARGS_HELP: &str =
-    "delete this line, and set the flags in the variable JVM_ARGS of the containers that need them";
-
 /// The options whose flags a container can also get from `JVM_ARGS`.
 const FOR_PROCESSES: [&str; 4] = [
     "env.java.opts",
@@ -70,7 +66,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                     "the image's start script removes the spaces in `{key}`: its parts are joined into one"
                 );
                 let finding = findings.at(severity, note.span, message);
-                finding.key(key).help(spaces_help_text(subject, key));
+                finding.key(key).help(jvm_flags_help_text(subject, key));
             }
             _ => {}
         }
@@ -98,11 +94,15 @@ fn is_meant_for_flink(subject: &Subject<'_>, key: &str) -> bool {
         || catalogue::meaning_of_key(key, subject.version()) != KeyMeaning::Unknown
 }
 
-/// `None` unless a container passes the variable to a start script that can be Flink's own. An info if fctl
-/// is not sure of that.
+/// `None` unless a container passes the variable to a start script that can be Flink's own. The severity is
+/// `Info` if fctl is not sure of that.
 pub(super) fn severity_for_script(subject: &Subject<'_>) -> Option<Severity> {
     let started = &subject.target.started;
-    let maker = started.processes.first()?.image_maker;
+    let mut makers = started.processes.iter().map(|process| process.image_maker);
+    let first_maker = makers.next()?;
+    let maker = makers
+        .find(|maker| *maker == ImageMaker::Flink)
+        .unwrap_or(first_maker);
     let mut faults = started.faults.iter();
     let is_replaced = faults.any(|fault| matches!(fault.kind, FaultKind::ReplacedScript { .. }));
     if started.is_ignored || is_replaced || maker == ImageMaker::Bitnami {
@@ -117,12 +117,13 @@ pub(super) fn severity_for_script(subject: &Subject<'_>) -> Option<Severity> {
     })
 }
 
-fn spaces_help_text(subject: &Subject<'_>, key: &str) -> &'static str {
+/// What to do with an option whose value does not reach the JVM through `FLINK_PROPERTIES`.
+pub(super) fn jvm_flags_help_text(subject: &Subject<'_>, key: &str) -> &'static str {
     // Flink's own `-Xmx` replaces one in `JVM_ARGS`.
     let entry = subject.config.get(key);
     let sets_heap = entry.is_some_and(|entry| entry.text().contains("-Xmx"));
     if FOR_PROCESSES.contains(&key) && !sets_heap {
-        JVM_ARGS_HELP
+        "delete this line, and set the flags in the variable JVM_ARGS of the containers that need them"
     } else {
         "move this line into a configuration file that the container mounts"
     }

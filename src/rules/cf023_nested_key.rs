@@ -1,8 +1,9 @@
-//! CF023: a key of `FLINK_PROPERTIES` with which other keys begin, in the images from 1.19 on.
+//! CF023: a key of `FLINK_PROPERTIES` that is a prefix of another key, in the images from 1.19 on.
 
-use super::cf022_changed_properties::{JVM_ARGS_HELP, severity_for_script};
+use super::cf022_changed_properties::{jvm_flags_help_text, severity_for_script};
 use super::keys::{option_of_key, rename};
 use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::ConfigSource;
 use crate::config::{NestedKey, Nesting, NoteKind, Span};
 use crate::flink::catalogue::{self, KeyMeaning};
 use crate::flink::options;
@@ -14,14 +15,15 @@ pub(super) static RULE: Rule = Rule {
     id: "CF023",
     name: "nested-key",
     severity: Severity::Error,
-    summary: "A key of `FLINK_PROPERTIES` is the beginning of another one: the image drops the longer key, or Flink does not start",
+    summary: "A key of `FLINK_PROPERTIES` is a prefix of another one: the image drops the longer key, or Flink does not start",
     explain: "\
 ## What it checks
-Keys in `FLINK_PROPERTIES` that are the beginning of another key, such as `state.backend` and `state.backend.incremental`.
-The keys in the image's own file count, too: `env.java.opts` is the beginning of its `env.java.opts.all`. So do comments,
-which the start script takes for options. A container that mounts its configuration is not checked.
+Keys in `FLINK_PROPERTIES` that are a prefix of another key, such as `state.backend` and `state.backend.incremental`.
+The keys in the image's own file count, too: `env.java.opts` is a prefix of its `env.java.opts.all`. The start script also
+takes comments for options.
 
-It is an error if Flink does not start, and an info if the dropped options have their default values.
+It is an error if Flink does not start. It is an info if the dropped options change nothing, or if another compose file can
+change the service. The rule does not check a mounted configuration, or a variable from a ConfigMap or an `env_file`.
 
 ## Why it matters
 The start script writes all options into `config.yaml` as nested maps, where a key cannot be both a value and a map. Either
@@ -37,7 +39,7 @@ FLINK_PROPERTIES: |
 Jobs get the default of one attempt.
 
 ## Fix
-Write the current name of the shorter key, or give it to the container's command as `-Dkey=value`:
+Write the current name of the shorter key, or give it to the container's command as `-D key=value`:
 ```yaml
   restart-strategy.type: fixed-delay
 ```
@@ -48,54 +50,87 @@ for later images and for your own, whose script can be another one.",
     check: Check::Config(check),
 };
 
-/// The current name of this option would replace the flags that the image needs.
-const OLD_JVM_FLAGS: &str = options::JVM_FLAGS[1];
-
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    let mut processes = subject.target.started.processes.iter();
-    let has_image_file = processes.any(|process| process.keeps_image_file());
-    let Some(for_script) = severity_for_script(subject).filter(|_| has_image_file) else {
-        return;
-    };
+    let is_sure = severity_for_script(subject) == Some(Severity::Warning)
+        && !subject.target.started.may_be_overridden;
 
-    for note in &subject.config.notes {
-        let NoteKind::NestedInProperties(nested) = &note.kind else {
-            continue;
-        };
-        let is_comment = nested.key.starts_with('#');
-        if is_comment && nested.outcome != Nesting::BreaksFile {
+    for (nested, place) in nested_keys(subject) {
+        let (severity, message) = consequence(subject, nested);
+        let severity = if is_sure { severity } else { Severity::Info };
+        let finding = findings.at(severity, place, message);
+        if is_comment(nested) {
+            finding.help("delete the comments from FLINK_PROPERTIES");
             continue;
         }
 
-        let (severity, message) = consequence(subject, nested);
-        let is_sure = for_script != Severity::Info;
-        let severity = if is_sure { severity } else { Severity::Info };
-        report(subject, findings, nested, note.span, severity, message);
+        let finding = finding.key(&nested.key).help(help_text(subject, nested));
+        let entry = subject.config.get(&nested.key);
+        if let Some((entry, name)) = entry.zip(free_name(subject, &nested.key)) {
+            // The dropped options get an effect, and that changes what the cluster does.
+            finding.fix(
+                format!("write `{name}`"),
+                false,
+                rename(subject, entry, name),
+            );
+        }
     }
+}
+
+/// True if this rule says what to do with the key.
+pub(super) fn reports(subject: &Subject<'_>, key: &str) -> bool {
+    nested_keys(subject).any(|(nested, _)| nested.key == key)
+}
+
+/// The keys to report. There are none unless a start script writes into the file of its image.
+fn nested_keys<'a>(subject: &'a Subject<'_>) -> impl Iterator<Item = (&'a NestedKey, Span)> {
+    subject.config.notes.iter().filter_map(|note| {
+        let NoteKind::NestedInProperties(nested) = &note.kind else {
+            return None;
+        };
+        let mut processes = subject.target.started.processes.iter();
+        let is_written = processes.any(|process| process.config_source == ConfigSource::Image)
+            && severity_for_script(subject).is_some();
+
+        // KY001 reports unknown keys, and it costs nothing to drop them.
+        let is_harmless = is_comment(nested) || has_only_unknown_keys(subject, nested);
+        let matters = nested.outcome == Nesting::BreaksFile || !is_harmless;
+        (is_written && matters).then_some((nested.as_ref(), note.span))
+    })
+}
+
+fn is_comment(nested: &NestedKey) -> bool {
+    nested.key.starts_with('#')
+}
+
+fn has_only_unknown_keys(subject: &Subject<'_>, nested: &NestedKey) -> bool {
+    let mut keys = nested.longer_keys.iter();
+    keys.all(|key| catalogue::meaning_of_key(key, subject.version()) == KeyMeaning::Unknown)
 }
 
 fn consequence(subject: &Subject<'_>, nested: &NestedKey) -> (Severity, String) {
     let key = &nested.key;
     let longer = longer_keys_text(nested);
     let drops = format!("because of `{key}`, the image's start script drops {longer}");
+    let mut missed = nested
+        .longer_keys
+        .iter()
+        .filter(|key| is_missed(subject, key));
+    let has_ha = subject.settings.ha.mode.value.is_active();
 
     match nested.outcome {
-        Nesting::BreaksFile if key.starts_with('#') => (
+        Nesting::BreaksFile if is_comment(nested) => (
             Severity::Error,
-            "the image's start script fails at this comment, with which another one begins: Flink does not start".to_owned(),
+            "the image's start script fails, because this comment is a prefix of another one: Flink does not start".to_owned(),
         ),
         Nesting::BreaksFile => (
             Severity::Error,
             format!("the image's start script cannot write `{key}` beside {longer}: Flink does not start"),
         ),
-        _ if drops_storage_dir(subject, nested) => {
+        _ if has_ha && missed.clone().any(|key| key == options::STORAGE_DIR) => {
             (Severity::Error, format!("{drops}: Flink does not start"))
         }
-        Nesting::Either => (
-            Severity::Warning,
-            format!("{drops}, or Flink does not start"),
-        ),
-        Nesting::DropsLongerKeys if drops_only_defaults(subject, nested) => (Severity::Info, drops),
+        Nesting::Either => (Severity::Warning, format!("{drops}, or Flink does not start")),
+        Nesting::DropsLongerKeys if missed.next().is_none() => (Severity::Info, drops),
         Nesting::DropsLongerKeys => (Severity::Warning, drops),
     }
 }
@@ -109,68 +144,49 @@ fn longer_keys_text(nested: &NestedKey) -> String {
     }
 }
 
-fn drops_storage_dir(subject: &Subject<'_>, nested: &NestedKey) -> bool {
-    let mut keys = nested.longer_keys.iter();
-    subject.settings.ha.mode.value.is_active() && keys.any(|key| key == options::STORAGE_DIR)
-}
-
-fn drops_only_defaults(subject: &Subject<'_>, nested: &NestedKey) -> bool {
+/// False if a dropped option has its default value, or if an argument of each container sets it.
+fn is_missed(subject: &Subject<'_>, key: &str) -> bool {
     let version = subject.version();
-    nested.longer_keys.iter().all(|key| {
-        let entry_and_option = subject.config.get(key).zip(option_of_key(key, version));
-        entry_and_option.is_some_and(|(entry, option)| is_default(entry, option.key, version))
-    })
+    let entry_and_option = subject.config.get(key).zip(option_of_key(key, version));
+    let has_default =
+        entry_and_option.is_some_and(|(entry, option)| is_default(entry, option.key, version));
+
+    let mut processes = subject.target.started.processes.iter();
+    let is_argument = processes.all(|process| {
+        process
+            .properties
+            .iter()
+            .any(|argument| argument.key == key)
+    });
+    !has_default && !is_argument
 }
 
-fn report(
-    subject: &Subject<'_>,
-    findings: &mut Findings<'_>,
-    nested: &NestedKey,
-    place: Span,
-    severity: Severity,
-    message: String,
-) {
-    let key = nested.key.as_str();
-    let finding = findings.at(severity, place, message);
-    if key.starts_with('#') {
-        finding.help("delete the comments from FLINK_PROPERTIES");
-        return;
-    }
-
-    let finding = finding.key(key);
-    let entry = subject.config.get(key);
-    match entry.zip(current_name(subject, key)) {
-        Some((entry, name)) if key != OLD_JVM_FLAGS => {
-            let title = format!("write `{name}`");
-            let edits = rename(subject, entry, name);
-            // The dropped options get an effect, and that changes what the cluster does.
-            finding.help(title.clone()).fix(title, false, edits);
-        }
-        _ => {
-            finding.help(help_text(subject, nested));
-        }
-    }
-}
-
-/// The name that has replaced this key, unless that one is set, too.
-fn current_name(subject: &Subject<'_>, key: &str) -> Option<&'static str> {
+/// The current name of the option, if the key can simply get it.
+fn free_name(subject: &Subject<'_>, key: &str) -> Option<&'static str> {
     let name = option_of_key(key, subject.version())?.key;
-    subject.config.get(name).is_none().then_some(name)
+    // The image needs the flags that it has under that name.
+    let is_taken = subject.config.get(name).is_some() || options::JVM_FLAGS.contains(&name);
+    (name != key && !is_taken).then_some(name)
 }
 
-/// What to do with a key that cannot simply get its current name.
 fn help_text(subject: &Subject<'_>, nested: &NestedKey) -> String {
-    let key = &nested.key;
-    let is_ignored = match catalogue::meaning_of_key(key, subject.version()) {
-        KeyMeaning::Fallback(_) | KeyMeaning::Elsewhere(_) | KeyMeaning::Unknown => true,
-        _ => subject.config.get(key).is_none(),
-    };
+    let key = nested.key.as_str();
+    if let Some(name) = free_name(subject, key) {
+        return format!("write `{name}`");
+    }
+    if options::JVM_FLAGS.contains(&key) {
+        return jvm_flags_help_text(subject, key).to_owned();
+    }
+    if has_only_unknown_keys(subject, nested) {
+        return format!(
+            "delete {}, which Flink does not read",
+            longer_keys_text(nested)
+        );
+    }
 
-    if key == OLD_JVM_FLAGS {
-        JVM_ARGS_HELP.to_owned()
-    } else if is_ignored {
-        "delete this line, or write the whole name of the option".to_owned()
-    } else {
-        format!("move this option into the command of each container, as `-D{key}=...`")
+    match catalogue::meaning_of_key(key, subject.version()) {
+        KeyMeaning::Fallback(_) | KeyMeaning::Elsewhere(_) => "delete this line".to_owned(),
+        KeyMeaning::Unknown => "delete this line, or write the whole name of the option".to_owned(),
+        _ => format!("move this option into the command of each container, as `-D {key}=...`"),
     }
 }

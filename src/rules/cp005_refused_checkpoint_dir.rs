@@ -1,6 +1,6 @@
 //! CP005: a directory for checkpoints or savepoints that Flink does not accept.
 
-use super::keys::shared_directory;
+use super::keys::{s3_hint_text, shared_directory};
 use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
@@ -69,8 +69,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .key(option)
             .rests_on_missing()
             .help(format!(
-                "set `{option}: {}`, or another directory that every process can reach",
-                shared_directory(subject, "checkpoints")
+                "set `{option}: {}`, or another directory that every process can reach{}",
+                shared_directory(subject, "checkpoints"),
+                s3_hint_text(subject)
             ));
     }
 }

@@ -23,8 +23,8 @@ const SAME_OPTION: [(&str, &[&str]); 5] = [
     ("CF001", &["KY015", "KY004", "CF006", "HA005", "HA006"]),
     // Quotes that are part of the value.
     ("CF006", &["KY004", "HA002", "HA005", "HA008", "HA022", "CP005", "CP006", "RS008"]),
-    // An old name with which other keys begin.
-    ("CF023", &["KY002", "KY007"]),
+    // A key that is a prefix of another key.
+    ("CF023", &["CF022", "KY007"]),
     // A number without a unit.
     ("KY005", &["KY004", "KY008", "RS006"]),
     // An option under two names.

@@ -1,6 +1,6 @@
 //! HA003: high availability is on, but `high-availability.storageDir` has no value.
 
-use super::keys::shared_directory;
+use super::keys::{s3_hint_text, shared_directory};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::java;
 use crate::flink::ha::HaMode;
@@ -47,13 +47,14 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     };
 
     let directory = shared_directory(subject, "recovery");
+    let hint = s3_hint_text(subject);
     let finding = findings
         .entry(Severity::Error, mode, "`high-availability.storageDir` has no value: the JobManager does not start")
         .note("turns high availability on")
         .key("high-availability.storageDir")
         .help(match subject.flink_deployment() {
-            Some(_) => format!("set `high-availability.storageDir: {directory}`, or another directory that every JobManager can reach, unless the operator's defaults do"),
-            None => format!("add `high-availability.storageDir: {directory}`, or another directory that every JobManager can reach (all Flink versions)"),
+            Some(_) => format!("set `high-availability.storageDir: {directory}`, or another directory that every JobManager can reach, unless the operator's defaults do{hint}"),
+            None => format!("add `high-availability.storageDir: {directory}`, or another directory that every JobManager can reach (all Flink versions){hint}"),
         });
     match subject.entry(ha.storage_dir.entry()) {
         Some(entry) => finding.related(entry.key_span, "set, but blank"),

@@ -126,7 +126,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         Severity::Warning
     };
     let help = if reason == LocalReason::DiskOfContainer {
-        let storage = "mount one volume at this path into the containers of JobManager and TaskManagers, or use storage such as s3://";
+        let storage = "mount one volume that the user flink owns at this path into the containers of JobManager and TaskManagers, or use storage such as s3:// with its plugin";
         if options::SAVEPOINTS.contains(&name) {
             storage.to_owned()
         } else {

@@ -78,7 +78,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     } else {
         "each change of `spec` starts the job without its state, although it makes checkpoints"
     };
-    let help = "write `upgradeMode: last-state`, unless the job needs no state";
+    let help = if checkpointing.is_on {
+        "write `upgradeMode: last-state`, unless the job needs no state"
+    } else {
+        "write `upgradeMode: last-state` and let the job take checkpoints, unless it needs no state"
+    };
 
     if let Some(word) = &object.upgrade_mode {
         let edit = (word.span, "last-state".to_owned());

@@ -1,6 +1,6 @@
 //! HA029: jobs on Kubernetes that make checkpoints, and lose them with the JobManager.
 
-use super::keys::ha_lines_text;
+use super::keys::{ha_lines_text, s3_hint_text};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::Role;
 use crate::flink::ha::HaMode;
@@ -99,7 +99,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             interval,
             format!("high availability is off: when Kubernetes replaces the JobManager's pod, {consequence}"),
         )
-        .help(help_text(subject));
+        .help(help_text(subject) + s3_hint_text(subject));
     if subject.settings.ha.mode.entry().is_none() {
         finding.rests_on_missing();
     }

@@ -179,8 +179,20 @@ fn storage_text(subject: &Subject<'_>, is_in_container: bool) -> String {
     } else {
         "hdfs:///flink"
     };
-    let own = own_storage(subject).or_else(|| shared_volume(subject));
-    own.unwrap_or_else(|| usual.to_owned())
+    used_storage(subject).unwrap_or_else(|| usual.to_owned())
+}
+
+/// The end of a help that proposes S3 for containers that do not use it yet. Empty for other help.
+pub(super) fn s3_hint_text(subject: &Subject<'_>) -> &'static str {
+    if is_in_container(subject) && used_storage(subject).is_none() {
+        "; S3 also needs its plugin and credentials"
+    } else {
+        ""
+    }
+}
+
+fn used_storage(subject: &Subject<'_>) -> Option<String> {
+    own_storage(subject).or_else(|| shared_volume(subject))
 }
 
 /// `file:///data`, if a FlinkDeployment keeps other directories on a volume there that all its pods share.

@@ -1,6 +1,8 @@
 //! KY002: an old name of an option.
 
+use super::cf023_nested_key;
 use super::keys::{plain, rename};
+use super::ky007_two_spellings::loses_to_image;
 use super::{Check, Findings, Rule, Subject};
 use crate::flink::Version;
 use crate::flink::catalogue::{self, Spec};
@@ -51,6 +53,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .map(|spec| format!("`{}`", spec.key))
             .collect();
         if names.is_empty() {
+            continue;
+        }
+        // In Flink's images, the current name can have further effects. These rules know them.
+        if cf023_nested_key::reports(subject, &entry.key) || loses_to_image(subject, entry) {
             continue;
         }
 

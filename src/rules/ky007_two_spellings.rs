@@ -1,8 +1,8 @@
 //! KY007: an option that is set under two of its names.
 
-use super::cf022_changed_properties::JVM_ARGS_HELP;
+use super::cf022_changed_properties::jvm_flags_help_text;
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::ImageMaker;
+use crate::config::manifest::{ConfigSource, ImageMaker};
 use crate::config::{Entry, Origin};
 use crate::flink::Version;
 use crate::flink::catalogue::{self, Spec};
@@ -25,8 +25,8 @@ wins. The current name wins over old ones. Among old names, the one that the Fli
 if both have the same value, and for a directory under a name that was already old in Flink 1.12.
 
 Also `jobmanager.heap.size` and `taskmanager.heap.size` beside the option that replaced them. That is an info if they
-still have the value with which old Flink versions came. And `env.java.opts` in `FLINK_PROPERTIES` for the image of
-1.18, whose own file has `env.java.opts.all`.
+still have the value with which old Flink versions came. With the image of 1.18, `env.java.opts` in `FLINK_PROPERTIES`
+loses against `env.java.opts.all` in the image's own file.
 
 ## Why it matters
 A change of the line that loses has no effect. Two cases are easy to miss. `-D` with an old name cannot override a file
@@ -78,24 +78,37 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_old_jvm_flags(subject, findings);
 }
 
-/// The image of 1.18 has `env.java.opts.all` in its file. CF023 reports what later images do.
 fn check_old_jvm_flags(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let [current_name, old_name] = options::JVM_FLAGS;
+    let entry = subject.config.get(old_name);
+    let Some(entry) = entry.filter(|entry| loses_to_image(subject, entry)) else {
+        return;
+    };
+
+    let severity = if subject.target.started.may_be_overridden {
+        Severity::Info
+    } else {
+        Severity::Warning
+    };
+    let message = format!("`{old_name}` has no effect: the image's own file has `{current_name}`");
+    findings
+        .entry(severity, entry, message)
+        .help(jvm_flags_help_text(subject, old_name));
+}
+
+/// True for `env.java.opts` with the image of 1.18, whose file has the current name. CF023 reports
+/// what later images do.
+pub(super) fn loses_to_image(subject: &Subject<'_>, entry: &Entry) -> bool {
+    let [current_name, old_name] = options::JVM_FLAGS;
     let mut processes = subject.target.started.processes.iter();
-    let has_image_flags = subject.version() == Version::V1_18
+    entry.key == old_name
+        && entry.origin == Origin::File
+        && subject.version() == Version::V1_18
         && subject.is_release_sure()
         && subject.config.get(current_name).is_none()
-        && processes
-            .any(|process| process.keeps_image_file() && process.image_maker == ImageMaker::Flink);
-
-    let entry = subject.config.get(old_name);
-    if let Some(entry) = entry.filter(|entry| has_image_flags && entry.origin == Origin::File) {
-        let message =
-            format!("`{old_name}` has no effect: the image's own file has `{current_name}`");
-        findings
-            .entry(Severity::Warning, entry, message)
-            .help(JVM_ARGS_HELP);
-    }
+        && processes.any(|process| {
+            process.config_source == ConfigSource::Image && process.image_maker == ImageMaker::Flink
+        })
 }
 
 /// Up to 1.20, the old option for the heap counts only if the option that replaced it is not set.

@@ -27,8 +27,8 @@ Compose files that start Flink:
   that exists from the root of the repository is accepted, because `--project-directory` can make paths start there.
 - A Dockerfile has no `FROM`, has `|| true` in a `COPY`, or adds the user or group `flink` to Flink's image, which has both.
 - A Dockerfile calls pip in Flink's image, which has no Python, and no earlier command can have installed it.
-- A Dockerfile installs `pyflink` instead of `apache-flink`, also through a file with requirements. This is a warning if it
-  names no version: pip then installs another project.
+- A Dockerfile installs `pyflink` instead of `apache-flink`, also through a file with requirements. This is a warning if
+  the build succeeds: pip then installs version 1.0 of another project.
 - The tag of Flink's image names a version of Java or Scala that the Flink version does not have, such as `1.17-java17`,
   or a patch release that does not exist, such as `1.18.3`.
 
@@ -143,7 +143,7 @@ fn image_message_and_help(fault: &ImageFault) -> (String, String) {
             format!(
                 "the Dockerfile copies {source}, which does not exist: Docker Compose cannot build the image"
             ),
-            "correct the path, which begins in the directory `context` and cannot leave it"
+            "add the file; or correct the path, which begins in the directory `context` and cannot leave it"
                 .to_owned(),
         ),
         ImageFault::ShellInCopy => (
@@ -159,7 +159,7 @@ fn image_message_and_help(fault: &ImageFault) -> (String, String) {
         ),
         ImageFault::MissingPip => (
             "the Dockerfile calls pip, but Flink's image has no Python: Docker Compose cannot build the image".to_owned(),
-            "install python3 and python3-pip with apt-get before that command".to_owned(),
+            "install python3 and python3-pip with apt-get before that command, as root".to_owned(),
         ),
         ImageFault::NoSuchPyflink => (
             "the Dockerfile installs a version of `pyflink` that PyPI does not have: Docker Compose cannot build the image".to_owned(),

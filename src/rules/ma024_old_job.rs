@@ -47,6 +47,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             image,
             job_file,
             class,
+            job_version,
         } = &fault.kind
         else {
             continue;
@@ -58,6 +59,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         );
         findings
             .at(Severity::Warning, fault.place, message)
-            .help("name the Flink version for which the job is built in each `image` or `FROM` of the cluster, for example flink:1.20");
+            .help(format!(
+                "name the Flink version for which the job is built in each `image` or `FROM` of the cluster, for example flink:{}",
+                job_version.as_deref().unwrap_or("1.20")
+            ));
     }
 }

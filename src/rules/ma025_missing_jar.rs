@@ -16,7 +16,8 @@ Compose files, and the repository around them:
 
 - A service mounts a jar into `/opt/flink/lib`, and the Git repository does not have it. The rule is silent if `.gitignore`
   hides the jar, or if a script, a build or a page can download jars.
-- A service gets a `.sql` file that uses the connector for Kafka, JDBC, Elasticsearch, or the changes in MySQL or PostgreSQL.
+- A service gets a `.sql` file or a job for PyFlink, from a volume or its Dockerfile. That file uses the connector for Kafka,
+  JDBC, Elasticsearch, or the changes in MySQL or PostgreSQL.
   The rule is silent if the image, a volume or a command can add a jar, or if a file of the repository names that jar.
 - `FLINK_PROPERTIES` has `-javaagent` with a file that no volume brings. This is an error: the JVM does not start.
 
@@ -71,11 +72,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 "add the jars to the repository; or delete their volumes, and download them in a Dockerfile",
             ),
             FaultKind::MissingConnector {
-                sql_file,
+                job_file,
                 connector,
             } => (
                 format!(
-                    "{sql_file} uses the connector {connector}, which this image does not have: Flink refuses the job"
+                    "{job_file} uses the connector {connector}, which this image does not have: Flink refuses the job"
                 ),
                 "put the jar of the connector into /opt/flink/lib of each container of Flink, with a volume or a Dockerfile",
             ),

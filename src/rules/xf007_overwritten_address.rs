@@ -65,7 +65,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         None => findings.file(Severity::Error, message),
     };
     finding.help(
-        "add the variable JOB_MANAGER_RPC_ADDRESS to its environment, with the host of the JobManager",
+        "set the variable JOB_MANAGER_RPC_ADDRESS to the host of the JobManager, in this container and in that of the JobManager",
     );
 }
 

@@ -60,6 +60,7 @@ fn a_dockerfile_can_open_the_packages_of_java() {
     };
 
     assert_eq!(check("").as_deref(), Some("warning"));
+    assert_eq!(check("ENV JAVA_HOME=/opt/java11"), None);
     assert_eq!(
         check("ENV JVM_ARGS=--add-opens=java.base/java.util=ALL-UNNAMED"),
         None
@@ -73,7 +74,12 @@ fn pyflink_is_another_package() {
         in_compose("MA020", &built(""), &[("Dockerfile", &dockerfile)])
     };
 
-    for arguments in ["pyflink", "--no-cache-dir PyFlink==1.0", "'pyflink>=1.0'"] {
+    for arguments in [
+        "pyflink",
+        "--no-cache-dir PyFlink==1.0",
+        "'pyflink>=1.0'",
+        "pyflink>=1.18",
+    ] {
         assert_eq!(check(arguments), ["warning"], "{arguments}");
     }
     for arguments in ["pyflink==1.18.1", "apache-flink 'pyflink>=2'"] {
@@ -85,6 +91,12 @@ fn pyflink_is_another_package() {
         "pyflink-stubs",
         "--extra-index-url https://wren.example pyflink==1.18.1",
         "pyflink==1.18.1 || true",
+        "-i https://wren.example pyflink==1.18.1",
+        "--no-index pyflink==1.18.1",
+        "-e pyflink",
+        "--target pyflink requests",
+        "'pyflink @ file:///wren'",
+        "requests # not pyflink",
     ] {
         assert_eq!(check(arguments), NONE, "{arguments}");
     }
@@ -107,6 +119,16 @@ fn pip_reads_a_copied_file() {
         ["error"]
     );
     assert_eq!(check(install, "# pyflink==1.18.1\n"), NONE);
+    assert_eq!(check(install, "-r base.txt\npyflink\n"), NONE);
+    for before in [
+        "sed -i /pyflink/d /tmp/needs.txt &&",
+        "export PIP_INDEX_URL=a &&",
+    ] {
+        assert_eq!(
+            check(&format!("{before} {install}"), "pyflink==1.18.1\n"),
+            NONE
+        );
+    }
     assert_eq!(check("cat /tmp/needs.txt", "pyflink==1.18.1\n"), NONE);
 }
 
@@ -129,7 +151,7 @@ fn high_availability_can_use_the_volume_of_the_checkpoints() {
     );
     let local = with_volume("emptyDir: {}");
     assert!(
-        local.contains("storageDir: s3://flink/recovery`"),
+        local.contains("storageDir: s3://flink/recovery`; S3 also needs its plugin"),
         "{local}"
     );
 }
@@ -171,4 +193,70 @@ fn the_services_of_a_compose_file_count_as_one_file() {
     assert!(one.contains("lines 5 and 10)"), "{one}");
     let two = place(&[("a/compose.yaml", &compose), ("b/compose.yaml", &compose)]);
     assert!(two.contains("(2 files)"), "{two}");
+}
+
+#[test]
+fn a_python_job_needs_the_connector_for_kafka() {
+    const IMPORT: &str = "from pyflink.datastream.connectors.kafka import KafkaSource\n";
+    let dockerfile = format!("{PYTHON}RUN rm -rf /var/lib/apt/lists/*\nCOPY jobs/wren.py /jobs/\n");
+    let check = |name, job: &str| {
+        in_compose(
+            "MA025",
+            &built(""),
+            &[("Dockerfile", &dockerfile), (name, job)],
+        )
+    };
+
+    let job = format!("{IMPORT}source = KafkaSource.builder()\n");
+    assert_eq!(check("jobs/wren.py", &job), ["warning"]);
+    let in_sql = format!("{IMPORT}table = \"WITH ('connector' = 'jdbc')\"\n");
+    assert_eq!(check("jobs/wren.py", &in_sql), ["warning"]);
+
+    assert_eq!(check("jobs/other.py", &job), NONE);
+    assert_eq!(
+        check("jobs/wren.py", &format!("{job}env.add_jars(jar)\n")),
+        NONE
+    );
+    assert_eq!(
+        check("jobs/wren.py", &job.replace("source =", "# source =")),
+        NONE
+    );
+    assert_eq!(check("jobs/wren.py", &job.replace("pyflink", "wren")), NONE);
+}
+
+#[test]
+fn a_file_is_only_to_be_mounted_if_flink_starts_with_it() {
+    let advice = |sizes: &str| {
+        let file = format!("state.backend: rocksdb\ntaskmanager.numberOfTaskSlots: 4\n{sizes}");
+        let directory = repository(&[
+            GIT,
+            ("compose.yaml", &with_options("", "")),
+            ("conf/flink-conf.yaml", &file),
+        ]);
+        let report = validate(directory.path(), &["--select", "CF013", "--recursive", "."]).json();
+        report["diagnostics"][0]["help"]
+            .as_str()
+            .expect("a finding")
+            .to_owned()
+    };
+
+    let sizes = "jobmanager.memory.process.size: 1600m\ntaskmanager.memory.process.size: 1728m\n";
+    assert!(advice(sizes).starts_with("mount it"));
+    assert!(advice("").contains("lacks a memory size"));
+    let conflict = format!("{sizes}jobmanager.memory.flink.size: 1280m\n");
+    assert!(advice(&conflict).contains("without the memory sizes"));
+}
+
+#[test]
+fn the_image_for_an_old_job_has_the_version_of_its_build() {
+    let compose = with_options("", "").replace("flink:1.18.1", "flink");
+    let job = "import org.apache.flink.streaming.api.windowing.time.Time;\nTime size;\n";
+    let files = [
+        ("compose.yaml", &*compose),
+        ("job/src/Wren.java", job),
+        ("job/pom.xml", "<flink.version>1.8.1</flink.version>"),
+        ("pom.xml", "<flink.version>1.15.0</flink.version>"),
+    ];
+    assert!(help("MA024", &files).ends_with("flink:1.8"));
+    assert!(help("MA024", &files[..2]).ends_with("flink:1.20"));
 }

@@ -2,6 +2,7 @@
 
 use crate::given_files::{repository, validate};
 use crate::hidden_faults::{GIT, in_compose, with_options};
+use crate::support::fctl;
 
 const NONE: [&str; 0] = [];
 const ROCKSDB: &str = "state.backend: rocksdb\\nstate.backend.incremental: true";
@@ -96,7 +97,7 @@ fn the_old_option_for_the_jvm_does_not_work_from_1_18_on() {
 fn a_key_without_another_name_moves_into_the_command() {
     let options = "s3.endpoint: http://minio:9000\\ns3.endpoint.region: north";
     let findings = findings_at("s3.endpoint", &compose("1.20.1", options, "")).concat();
-    assert!(findings.contains("as `-Ds3.endpoint=...`"), "{findings}");
+    assert!(findings.contains("as `-D s3.endpoint=...`"), "{findings}");
 }
 
 #[test]
@@ -118,4 +119,93 @@ fn a_comment_counts_only_if_it_breaks_the_file() {
     outcomes.sort();
     outcomes.dedup();
     assert_eq!(outcomes, [&[] as &[&str], &["error"]]);
+}
+
+#[test]
+fn safe_fixes_leave_these_keys_alone() {
+    for (release, options) in [
+        ("1.18.1", OLD_FLAGS),
+        ("1.20.1", OLD_FLAGS),
+        ("1.20.1", ROCKSDB),
+    ] {
+        let text = compose(release, options, "");
+        let directory = repository(&[("compose.yaml", &text)]);
+        fctl(["validate", "--fix", "compose.yaml"])
+            .dir(directory.path())
+            .run();
+        let fixed = std::fs::read_to_string(directory.path().join("compose.yaml"));
+        assert_eq!(fixed.expect("a file"), text);
+    }
+}
+
+#[test]
+fn a_line_without_a_colon_is_not_shown() {
+    let text = compose("1.20.1", "s3: a\\ns3.secret-key q7Lx2Vb9Tn4", "");
+    let directory = repository(&[("compose.yaml", &text)]);
+    let run = validate(directory.path(), &["--select", "CF023", "compose.yaml"]);
+    assert!(!run.stdout.contains("q7Lx2Vb9Tn4"), "{}", run.stdout);
+}
+
+#[test]
+fn other_files_and_volumes_can_change_the_service() {
+    let worst = |others: &str, files| {
+        in_compose("CF023", &compose("1.20.1", OLD_FLAGS, others), files).pop()
+    };
+    let log_file = "volumes: ['./log.properties:/opt/flink/conf/log4j-console.properties']";
+    assert_eq!(worst(log_file, &[]).as_deref(), Some("error"));
+    assert_eq!(worst("volumes_from: [settings]", &[]), None);
+    let override_file = [("compose.override.yaml", "services: {}")];
+    assert_eq!(worst("", &override_file).as_deref(), Some("info"));
+}
+
+#[test]
+fn an_argument_brings_a_dropped_option_back() {
+    let with_argument = compose("1.20.1", ROCKSDB, "")
+        .replace(
+            "command: jobmanager",
+            "command: jobmanager -D state.backend.incremental=true",
+        )
+        .replace(
+            "command: taskmanager",
+            "command: taskmanager -D state.backend.incremental=true",
+        );
+    let severities = in_compose("CF023", &with_argument, &[]);
+    assert!(
+        severities.iter().all(|severity| severity == "info"),
+        "{severities:?}"
+    );
+    assert_eq!(in_compose("MA013", &with_argument, &[]), NONE);
+}
+
+#[test]
+fn the_help_names_the_key_that_is_wrong() {
+    let at = |key, options| findings_at(key, &compose("1.20.1", options, "")).concat();
+
+    let both_names = at(
+        "state.backend",
+        "state.backend: rocksdb\\nstate.backend.type: hashmap",
+    );
+    assert!(both_names.ends_with("; delete this line"), "{both_names}");
+    let heap = at("env.java.opts", "env.java.opts: -Xmx2g -Dwren");
+    assert_eq!(heap.matches("CF02").count(), 1, "{heap}");
+    assert!(heap.ends_with("that the container mounts"), "{heap}");
+
+    let invented = ('a'..='h').map(|end| {
+        findings_at(
+            "rest.port",
+            &compose(
+                "1.20.1",
+                &format!("rest.port: 8081\\nrest.port.{end}{end}: 1"),
+                "",
+            ),
+        )
+    });
+    let findings: Vec<String> = invented.flatten().collect();
+    assert!(!findings.is_empty());
+    assert!(
+        findings
+            .iter()
+            .all(|line| line.contains("; delete `rest.port.")),
+        "{findings:?}"
+    );
 }

@@ -15,6 +15,7 @@ use super::readers::{ServiceFile, find_built_service, find_service};
 use super::replaced_script::{add_replaced_scripts, dockerfile_program};
 use super::s3_server::missing_s3_option;
 use super::service_directories::unwritable_directories;
+use crate::config::NoteKind;
 use crate::config::manifest::{
     ConfigSource, ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault,
     ImageMaker, ImageVersion, Manifest, Refusal, contains_any, names_of_size,
@@ -144,7 +145,7 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
 /// Adds what the files around a compose file say about its services.
 fn complete_services(file: &ConfigFile, manifest: &mut Manifest, is_merged: impl Fn() -> bool) {
     for inner in &mut manifest.inner {
-        complete_built_processes(file, inner, &is_merged);
+        complete_built_processes(file, inner);
         add_storage_faults(file, inner);
 
         let mut entries = inner.config.entries.iter();
@@ -153,11 +154,17 @@ fn complete_services(file: &ConfigFile, manifest: &mut Manifest, is_merged: impl
             forget_plugins(inner);
         }
 
-        let mut entries = inner.config.entries.iter();
-        let has_size =
-            entries.any(|entry| entry.key.contains(".memory.") || entry.key.contains(".heap."));
-        inner.started.may_be_overridden = inner.service().is_some() && has_size && is_merged();
+        inner.started.may_be_overridden =
+            inner.service().is_some() && depends_on_image_file(inner) && is_merged();
     }
+}
+
+/// True if a rule compares these options with the configuration file of the image.
+fn depends_on_image_file(inner: &EmbeddedConfig) -> bool {
+    let mut keys = inner.config.entries.iter().map(|entry| &entry.key);
+    let mut notes = inner.newer_config.iter().flat_map(|config| &config.notes);
+    keys.any(|key| contains_any(key, &[".memory.", ".heap."]))
+        || notes.any(|note| matches!(note.kind, NoteKind::NestedInProperties(_)))
 }
 
 /// True if a service gets a file in which an option has the value of an unread variable. `path` is the
@@ -215,11 +222,7 @@ fn add_storage_faults(file: &ConfigFile, inner: &mut EmbeddedConfig) {
 }
 
 /// Gives the processes with a built image what is known from its Dockerfile.
-fn complete_built_processes(
-    file: &ConfigFile,
-    inner: &mut EmbeddedConfig,
-    is_merged: impl Fn() -> bool,
-) {
+fn complete_built_processes(file: &ConfigFile, inner: &mut EmbeddedConfig) {
     for process in &mut inner.started.processes {
         let service = process.service.as_deref();
         let container = service.and_then(|service| find_built_service(file, service));
@@ -233,20 +236,25 @@ fn complete_built_processes(
         let process = Arc::make_mut(process);
         process.plugins.clone_from(&known.plugins);
         process.calls_itself = known.calls_itself;
-        if has_file_of_base(container) && !process.may_mount_config() && !is_merged() {
+        if let Some(image) = image_with_base_options(container)
+            && !process.mounts_config()
+            && !container.may_have_other_volumes(&file.bounds)
+        {
             process.config_source = ConfigSource::Image;
             process.image_maker = ImageMaker::Flink;
+            process.opens_packages |= image.may_change_jvm();
         }
     }
 }
 
-/// True if a service with a built image starts Flink with the same options as its base would.
-fn has_file_of_base(container: &DescribedContainer) -> bool {
-    let derived = container.built_image.as_ref().and_then(DerivedImage::of);
-    let mut builds = container.build.iter();
-    derived.is_some_and(|image| image.keeps_configuration() && image.keeps_jvm_flags())
+/// The built image of a service, if it has the same options of Flink as its base.
+fn image_with_base_options(container: &DescribedContainer) -> Option<DerivedImage<'_>> {
+    let image = DerivedImage::of(container.built_image.as_ref()?)?;
+    let keeps_options = image.keeps_configuration()
+        && !image.sets_heap()
         && container.config_files.is_empty()
-        && builds.all(|build| !build.has_unknown_args)
+        && !container.build.as_ref()?.has_unknown_args;
+    keeps_options.then_some(image)
 }
 
 /// Another file can give the services another image, or further plugins.

@@ -601,3 +601,12 @@ pub(super) fn normalized(path: &Path) -> PathBuf {
     }
     normalized
 }
+
+impl DescribedContainer {
+    /// Where the source of a `COPY` in the Dockerfile of a service is on this machine.
+    pub(super) fn path_of_copy(&self, source: &str) -> Option<PathBuf> {
+        let context = &self.build.as_ref()?.context;
+        let relative = format!("{context}/{}", path_in_context(source));
+        Some(normalized(&self.path.with_file_name(relative)))
+    }
+}

@@ -8,6 +8,7 @@ use super::files_around::{is_script, is_yaml};
 use super::job_version::named_version;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::manifest::{FaultKind, contains_any, path_of_file_uri};
+use crate::flink::version::NamedVersion;
 use crate::flink::{Version, options, removed_classes};
 use crate::io::ConfigFile;
 use std::cell::LazyCell;
@@ -70,6 +71,8 @@ pub(super) struct JobCode {
     /// The name of the first file that uses a class of Flink 1 only, and that class. `None` also if the
     /// job can be for another cluster of the repository.
     old_job: Option<(String, &'static str)>,
+    /// The Flink version in the nearest build file above that job.
+    old_job_version: Option<NamedVersion>,
 }
 
 /// Notes what jobs do about checkpoints. Reading code takes long, so this function does it only
@@ -113,7 +116,11 @@ impl JobCode {
         let mut code = Self::default();
         let files = own_files(root, &project, &EXTENSIONS);
         for path in &files {
+            let had_old_job = code.old_job.is_some();
             code.add_file(path);
+            if !had_old_job && code.old_job.is_some() {
+                code.old_job_version = built_for(path, &project);
+            }
         }
 
         let settings = own_files(root, &project, &SETTING_EXTENSIONS);
@@ -154,6 +161,7 @@ impl JobCode {
             image: image.to_owned(),
             job_file,
             class,
+            job_version: self.old_job_version.map(|version| version.to_string()),
         })
     }
 
@@ -185,13 +193,26 @@ impl JobCode {
     }
 }
 
+fn is_build_file(path: &Path) -> bool {
+    let names = ["build.gradle", "build.gradle.kts", "build.sbt", "pom.xml"];
+    names.iter().any(|name| path.ends_with(name))
+}
+
+/// The Flink version in the nearest build file above a job that names one.
+fn built_for(job: &Path, project: &ProjectFiles) -> Option<NamedVersion> {
+    let is_above = |file: &&PathBuf| file.parent().is_some_and(|parent| job.starts_with(parent));
+    let build_files = project.files.iter().filter(|file| is_build_file(file));
+    let versions = build_files
+        .filter(is_above)
+        .filter_map(|file| Some((file.components().count(), named_version(&read_text(file)?)?)));
+    versions.max().map(|(_, version)| version)
+}
+
 /// True if the repository can start Flink 1, or has jobs for Flink 2.
 fn has_other_cluster(project: &ProjectFiles) -> bool {
     /// An image of Flink 1, and the fields with which kustomize replaces an image.
     const IMAGES: [&str; 3] = ["flink:1.", "newName:", "newTag:"];
-    const BUILD_FILES: [&str; 4] = ["build.gradle", "build.gradle.kts", "build.sbt", "pom.xml"];
 
-    let is_build_file = |path: &Path| BUILD_FILES.iter().any(|name| path.ends_with(name));
     let is_wanted = |path: &&PathBuf| is_yaml(path) || is_script(path) || is_build_file(path);
     let files: Vec<&PathBuf> = project.files.iter().filter(is_wanted).collect();
 

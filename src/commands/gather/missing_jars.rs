@@ -7,7 +7,7 @@ use super::files_around::{is_script, is_yaml};
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::Span;
 use crate::config::manifest::{ContainerFault, DerivedImage, FaultKind, contains_any};
-use crate::flink::connectors::{SEPARATE_CONNECTORS, used_connectors};
+use crate::flink::connectors::{SEPARATE_CONNECTORS, connectors_of_python, used_connectors};
 use crate::io::ConfigFile;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -26,12 +26,13 @@ const EXTENSIONS: [&str; 9] = [
 const FETCHING_WORDS: [&str; 6] = ["curl", "download", "maven", "mvn", "urlretrieve", "wget"];
 
 /// How jobs and clients add jars whose names the repository need not show.
-const ADDING_TEXTS: [&str; 11] = [
+const ADDING_TEXTS: [&str; 12] = [
     "--jar",
     "--library",
     ".sh -j ",
     ".sh -l ",
     "add jar",
+    "add_classpaths",
     "add_jars",
     "embedded -j ",
     "embedded -l ",
@@ -102,38 +103,41 @@ fn start_outside_comments(text: &str, word: &str) -> Option<usize> {
     })
 }
 
-/// Reports the first file with SQL that only services of Flink get, and whose connector is nowhere.
+/// Reports the first file with SQL or Python that only services of Flink get, and whose connector is nowhere.
 fn missing_connector(
     file: &ConfigFile,
     of_flink: &[&DescribedContainer],
     others: &[&DescribedContainer],
 ) -> Option<FaultKind> {
-    // A mount of the whole project also has the SQL of other programs.
-    let given: Vec<&PathBuf> = of_flink
+    let given: Vec<PathBuf> = of_flink
         .iter()
-        .flat_map(|service| {
-            service
-                .host_paths
-                .iter()
-                .filter(|path| !service.path.starts_with(path))
-        })
+        .flat_map(|service| given_paths(service))
         .collect();
     if given.is_empty() || !of_flink.iter().all(|c| has_only_jars_of_flink(c)) {
         return None;
     }
 
-    let is_for_flink = |sql_file: &Path| {
+    let is_for_flink = |job_file: &Path| {
         let mut of_others = others.iter().flat_map(|service| &service.host_paths);
-        given.iter().any(|path| sql_file.starts_with(path))
-            && !of_others.any(|path| sql_file.starts_with(path))
+        given.iter().any(|path| job_file.starts_with(path))
+            && !of_others.any(|path| job_file.starts_with(path))
     };
     let sources = JarSources::around(file)?;
-    let mut unserved = Option::as_ref(&sources)?.unserved_sql.iter();
-    let (sql_file, connector) = unserved.find(|(path, _)| is_for_flink(path))?;
+    let mut unserved = Option::as_ref(&sources)?.unserved_jobs.iter();
+    let (job_file, connector) = unserved.find(|(path, _)| is_for_flink(path))?;
     Some(FaultKind::MissingConnector {
-        sql_file: sql_file.file_name()?.to_string_lossy().into_owned(),
+        job_file: job_file.file_name()?.to_string_lossy().into_owned(),
         connector: (*connector).to_owned(),
     })
+}
+
+/// The files and directories of the host that a service mounts, or that its Dockerfile copies.
+fn given_paths(service: &DescribedContainer) -> Vec<PathBuf> {
+    let copies = service.built_image.iter().flat_map(|image| &image.copies);
+    let copied = copies.filter_map(|copy| service.path_of_copy(&copy.source));
+    let all = service.host_paths.iter().cloned().chain(copied);
+    // The whole project also has the SQL of other programs.
+    all.filter(|path| !service.path.starts_with(path)).collect()
 }
 
 /// True if neither the image nor a volume or the command of a service can add a jar.
@@ -151,8 +155,8 @@ fn has_only_jars_of_flink(service: &DescribedContainer) -> bool {
 struct JarSources {
     /// True if a script, a build, a page or a submodule can bring jars.
     can_fetch: bool,
-    /// The files with SQL whose connector nothing names or adds, each with that connector.
-    unserved_sql: Vec<(PathBuf, &'static str)>,
+    /// The files with SQL or Python whose connector nothing names or adds, each with that connector.
+    unserved_jobs: Vec<(PathBuf, &'static str)>,
 }
 
 impl JarSources {
@@ -187,6 +191,9 @@ impl JarSources {
             let text = read_text(path).unwrap_or_default();
             if has_extension(path, "sql") {
                 used.extend(used_connectors(&text).map(|(name, _)| (path.clone(), name)));
+            } else if has_extension(path, "py") {
+                let connectors = connectors_of_python(&text).into_iter();
+                used.extend(connectors.map(|(name, _)| (path.clone(), name)));
             }
 
             let text = text.to_lowercase();
@@ -205,7 +212,7 @@ impl JarSources {
         used.retain(|(_, name)| !served.contains(name));
         Some(Self {
             can_fetch,
-            unserved_sql: used,
+            unserved_jobs: used,
         })
     }
 }

@@ -1,23 +1,38 @@
-//! Finds Dockerfiles that install `pyflink`. On PyPI, that is another project than PyFlink, and its only
-//! version is 1.0. PyFlink's package is `apache-flink`.
+//! Finds Dockerfiles that install `pyflink`. On PyPI, that is another project than PyFlink, and
+//! its only version is 1.0. PyFlink's package is `apache-flink`.
 
-use super::containers::{DescribedContainer, normalized, read_text};
-use super::copy_source::path_in_context;
-use crate::config::manifest::{ImageFault, file_name};
+use super::containers::{DescribedContainer, read_text};
+use crate::config::dockerfile::BuiltImage;
+use crate::config::manifest::{ImageFault, contains_any, file_name};
 use crate::io::Bounds;
 
 /// Further files with requirements are not read.
 const MOST_FILES: usize = 5;
 
+/// With these options and settings, `pyflink` can be another package than that of PyPI, or a path.
+const OTHER_SOURCES: [&str; 12] = [
+    " -e ",
+    " -f ",
+    " -i ",
+    " -t ",
+    "--target",
+    "find-links",
+    "-index",
+    "index-url",
+    "pip config",
+    "pip.conf",
+    "pip_index",
+    "pyflink @",
+];
+
 /// Reports the package if pip gets it as an argument, or from a file that the Dockerfile copies.
 pub(super) fn other_package(container: &DescribedContainer, bounds: &Bounds) -> Option<ImageFault> {
     let image = container.built_image.as_ref()?;
-    let arguments: Vec<&str> = image
+    let calls = image
         .required_steps
         .iter()
-        .filter_map(|step| pip_arguments(step))
-        .flat_map(str::split_whitespace)
-        .collect();
+        .filter_map(|step| pip_arguments(step));
+    let arguments: Vec<&str> = calls.flat_map(str::split_whitespace).collect();
     let files: Vec<String> = arguments
         .windows(2)
         .filter(|pair| ["-r", "--requirement"].contains(&pair[0]))
@@ -25,30 +40,59 @@ pub(super) fn other_package(container: &DescribedContainer, bounds: &Bounds) -> 
         .filter_map(|pair| copied_text(container, file_name(pair[1]), bounds))
         .collect();
 
-    let lines = files.iter().flat_map(|text| text.lines());
-    let requirements: Vec<String> = arguments.into_iter().chain(lines).map(compact).collect();
-    // Another index can have another package under this name.
-    let has_other_index = |text: &String| text.contains("index-url") || text.contains("find-links");
-    if requirements.iter().chain(&image.steps).any(has_other_index) {
+    let lines = || files.iter().flat_map(|text| text.lines());
+    let requirements = arguments
+        .iter()
+        .map(|word| before_redirection(word))
+        .chain(lines());
+    let versions = requirements
+        .map(compact)
+        .find_map(|text| versions_of(&text))?;
+    if may_get_other_package(image, lines()) {
         return None;
     }
-
-    let versions = requirements.iter().find_map(|text| versions_of(text))?;
-    if excludes_only_version(versions) {
+    if excludes_only_version(&versions) {
         return Some(ImageFault::NoSuchPyflink);
     }
-    let mut all = requirements.iter().chain(&image.steps);
-    let has_right_one = all.any(|text| text.replace('_', "-").contains("apache-flink"));
+
+    // fctl has not read a file that another file includes.
+    let may_bring_right_one = |text: &str| text.replace('_', "-").contains("apache-flink");
+    let has_right_one = image.steps.iter().any(|step| may_bring_right_one(step))
+        || lines().any(|line| may_bring_right_one(line) || line.starts_with("-r"));
     (!has_right_one).then_some(ImageFault::OtherPyflink)
+}
+
+/// True if pip can take the package from another place, or a command can remove it from a file.
+fn may_get_other_package<'a>(image: &'a BuiltImage, lines: impl Iterator<Item = &'a str>) -> bool {
+    let steps = image.steps.iter().map(String::as_str);
+    let targets = image.copies.iter().map(|copy| copy.target.as_str());
+    let is_about_pip = |step: &&str| step.to_lowercase().contains("pip");
+    let mut settings = steps
+        .clone()
+        .filter(is_about_pip)
+        .chain(targets)
+        .chain(lines);
+
+    let mut other_steps = steps.filter(|step| pip_arguments(step).is_none());
+    settings.any(|text| contains_any(&format!(" {}", text.to_lowercase()), &OTHER_SOURCES))
+        || other_steps.any(|step| step.contains("pyflink") || step.starts_with("sed "))
 }
 
 /// The words behind `pip install`.
 fn pip_arguments(step: &str) -> Option<&str> {
-    let (program, arguments) = step.split_once(" install ")?;
+    let (program, arguments) = step.split(" #").next()?.split_once(" install ")?;
     let mut words = program.split_whitespace().map(file_name);
     words
         .any(|word| word.starts_with("pip"))
         .then_some(arguments)
+}
+
+/// Without quotes, the shell takes `>=1.18` for the name of an output file.
+fn before_redirection(word: &str) -> &str {
+    if word.starts_with(['"', '\'']) {
+        return word;
+    }
+    word.split('>').next().unwrap_or(word)
 }
 
 /// The text of the only file with this name that the Dockerfile copies by its name.
@@ -61,9 +105,7 @@ fn copied_text(container: &DescribedContainer, name: &str, bounds: &Bounds) -> O
         return None;
     };
 
-    let context = &container.build.as_ref()?.context;
-    let relative = format!("{context}/{}", path_in_context(&copy.source));
-    let path = normalized(&container.path.with_file_name(relative));
+    let path = container.path_of_copy(&copy.source)?;
     bounds.contain(&path).then(|| read_text(&path))?
 }
 
@@ -74,10 +116,10 @@ fn compact(requirement: &str) -> String {
 }
 
 /// `==1.18` for `pyflink==1.18`. `None` for another package, and for one with a URL or a condition.
-fn versions_of(requirement: &str) -> Option<&str> {
+fn versions_of(requirement: &str) -> Option<String> {
     let rest = requirement.strip_prefix("pyflink")?;
     let is_plain = rest.is_empty() || rest.starts_with(['=', '>', '~']) && !rest.contains(';');
-    is_plain.then_some(rest)
+    is_plain.then(|| rest.to_owned())
 }
 
 /// True for `==1.18.1` and `>=2`, which version 1.0 does not satisfy.
@@ -91,5 +133,5 @@ fn excludes_only_version(versions: &str) -> bool {
         .split('.')
         .map_while(|part| part.parse().ok());
     let numbers: Vec<u32> = numbers.collect();
-    matches!(numbers[..], [(2..), ..] | [1, (1..), ..])
+    matches!(numbers[..], [(2..), ..] | [1, (1..), ..] | [1, 0, (1..)])
 }

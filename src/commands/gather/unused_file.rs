@@ -11,8 +11,8 @@ use crate::config::{Config, Entry};
 use crate::flink::catalogue::key_in_version;
 use crate::flink::same_value::is_default;
 use crate::flink::shipped::is_supplied_by_image;
-use crate::flink::target::{FactSource, FileRole};
-use crate::flink::{Target, Version, options};
+use crate::flink::target::{Deployment, FactSource, FileRole};
+use crate::flink::{Target, Version, memory, options};
 use crate::io::{Bounds, ConfigFile};
 use crate::words::counted;
 use std::collections::HashSet;
@@ -359,6 +359,13 @@ fn how_to_use_text(container: &DescribedContainer, name: &str, config: &Config) 
     let version = container
         .version()
         .map_or(Version::V1_20, |(version, _)| version);
+    let deployment = Deployment::Standalone;
+    let sizes_fit = memory::job_manager(config, version, deployment).is_ok()
+        && memory::task_manager(config, version, deployment).is_ok();
+    if has_sizes && !sizes_fit {
+        return "set its options in `FLINK_PROPERTIES`, without the memory sizes, with which Flink does not start".to_owned();
+    }
+
     if config_names(version).contains(&name) {
         return format!("mount it at `/opt/flink/conf/{name}`");
     }

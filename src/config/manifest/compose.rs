@@ -392,7 +392,9 @@ fn has_other_config(service: Part<'_>, mounts: &[ProcessMount]) -> bool {
         .into_iter()
         .flat_map(|key| list(service, key))
         .filter_map(|config| config.get("target")?.text());
-    mount_paths.any(covers_config) || config_paths.any(covers_config)
+    service.get("volumes_from").is_some()
+        || mount_paths.any(covers_config)
+        || config_paths.any(covers_config)
 }
 
 /// Reads `SOURCE:PATH[:MODE]`, or a map with `type` and `target`.

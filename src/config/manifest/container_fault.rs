@@ -47,7 +47,7 @@ pub enum FaultKind {
     /// An option for the JVM loads an agent from `path`, which the container does not have.
     MissingAgent { path: String },
     /// The services get a file with SQL that uses this connector, and nothing adds its jar.
-    MissingConnector { sql_file: String, connector: String },
+    MissingConnector { job_file: String, connector: String },
     /// A JobManager has this image without a version. The caller replaces this by `OldJob`, if the
     /// repository has such a job.
     UncheckedJobs { image: String },
@@ -56,6 +56,8 @@ pub enum FaultKind {
         image: String,
         job_file: String,
         class: &'static str,
+        /// `1.15`, if a build file names the Flink version of the job.
+        job_version: Option<String>,
     },
     /// A variable has a real secret.
     SecretVariable(SecretVariable),

@@ -92,9 +92,20 @@ impl<'a> DerivedImage<'a> {
         self.shows_changes() && !self.mentions(&CONFIG_WORDS)
     }
 
-    /// True if no variable gives flags or a size to the JVM.
-    pub fn keeps_jvm_flags(self) -> bool {
-        !self.mentions(&["add-opens", "_heap", "java_opts", "jvm_args"])
+    /// True if a variable can choose another Java, or give it flags.
+    pub fn may_change_jvm(self) -> bool {
+        self.mentions(&[
+            "add-opens",
+            "alternatives",
+            "java_home",
+            "java_opts",
+            "jvm_args",
+        ])
+    }
+
+    /// True for `FLINK_TM_HEAP` and similar variables.
+    pub fn sets_heap(self) -> bool {
+        self.mentions(&["_heap"])
     }
 
     /// True if a process finds its JobManager as it would with the base: commands only append other options.
@@ -124,7 +135,12 @@ impl<'a> DerivedImage<'a> {
 
     /// True if nothing in the Dockerfile suggests a further jar.
     pub fn keeps_jars(self) -> bool {
-        self.shows_changes() && !self.mentions(&["jar", "/lib", " lib", "plugin", "connector"])
+        const JAR_WORDS: [&str; 5] = ["jar", "/lib", " lib", "plugin", "connector"];
+
+        // Debian has no connector for Flink.
+        let is_for_apt = |text: &String| text.starts_with("apt") || text.contains("/var/lib/apt");
+        let mut others = self.texts().filter(|text| !is_for_apt(text));
+        self.shows_changes() && !others.any(|text| contains_any(&text, &JAR_WORDS))
     }
 
     /// True if the image can have a directory at this path. A new volume there gets its owner.

@@ -2,12 +2,10 @@
 //! the mount with its configuration.
 
 use super::names::PROPERTIES;
+use super::names::covers_config;
 use super::placed_text::PlacedText;
 use super::process::{ImageMaker, PropertiesSource};
 use crate::config::yaml::document::Part;
-
-/// Where the images have the configuration.
-const CONFIG_DIRECTORIES: [&str; 2] = ["/opt/flink/conf", "/opt/bitnami/flink/conf"];
 
 /// At most this many variables, mounts and ports are read.
 const MOST_ITEMS: usize = 200;
@@ -138,15 +136,4 @@ pub(super) fn config_mount<'a>(
     find(&in_directory)
         .or_else(|| find(&covers_config))
         .or_else(|| find(&|path| is_own_image && directory.is_none() && is_unpacked_config(path)))
-}
-
-/// True if a volume at this path hides the configuration of the image.
-pub(super) fn covers_config(path: &str) -> bool {
-    let path = path.trim_end_matches('/');
-    CONFIG_DIRECTORIES.iter().any(|directory| {
-        let is_above = directory.strip_prefix(path);
-        let name = path.strip_prefix(directory);
-        is_above.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-            || name.is_some_and(|name| ["/flink-conf.yaml", "/config.yaml"].contains(&name))
-    })
 }

@@ -2,7 +2,7 @@
 
 use super::arguments::{Property, PropertyFault, Role};
 use super::memory_limit::MemoryLimit;
-use super::names::LOG_FILES;
+use super::names::{LOG_FILES, covers_config};
 use super::placed_text::PlacedText;
 use super::probe::ContainerProbe;
 use crate::config::entries::{Entry, Origin, Raw};
@@ -128,9 +128,9 @@ impl FlinkProcess {
         self.mounts.iter().any(|mount| mount.path.contains("conf"))
     }
 
-    /// True if the container mounts no configuration, so that it has the file of its image.
-    pub fn keeps_image_file(&self) -> bool {
-        self.config_source == ConfigSource::Image && !self.may_mount_config()
+    /// True if a volume is at the place of the configuration file, or of a directory above it.
+    pub fn mounts_config(&self) -> bool {
+        self.mounts.iter().any(|mount| covers_config(&mount.path))
     }
 
     /// The ConfigMap with the options of the process, as a file or in a variable.

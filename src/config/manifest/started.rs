@@ -35,7 +35,8 @@ pub struct StartedProcesses {
     pub ignored_for: Option<String>,
     /// The name of the configuration file, if that container mounts it without its directory.
     pub only_mounted_file: Option<&'static str>,
-    /// True if Docker Compose may merge the file with another one. Only looked up for memory options.
+    /// True if Docker Compose may merge the file with another one. Only looked up for options
+    /// that can conflict with those of the image.
     pub may_be_overridden: bool,
     /// What is wrong with containers of the file. Only one configuration of the file has them.
     pub faults: Vec<ContainerFault>,

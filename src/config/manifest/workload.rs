@@ -4,8 +4,8 @@ use super::arguments::{Property, Role, bare_address, read_arguments};
 use super::called_script::{arguments_after_preparation, split_line, start_script_arguments};
 use super::image::is_own_tag;
 use super::names::PROPERTIES;
+pub(super) use super::names::covers_config;
 use super::placed_text::PlacedText;
-pub(super) use super::pod_container::covers_config;
 use super::pod_container::{
     config_mount, has_signs_of_flink, meant_role, properties_source, statefun_arguments,
 };
