@@ -9,6 +9,9 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 
+/// Flink does not read this key, so fctl is silent if the image only drops it.
+const INVENTED_KEY: &str = "jobmanager.rpc.port.range";
+
 /// A key, and keys that begin with it. The image has the counterpart of a single key.
 const FAMILIES: [&[&str]; 7] = [
     &[
@@ -29,7 +32,7 @@ const FAMILIES: [&[&str]; 7] = [
     &["s3.endpoint", "s3.endpoint.region"],
     &["env.java.opts"],
     &["parallelism"],
-    &["jobmanager.rpc.port.range"],
+    &[INVENTED_KEY],
 ];
 
 /// Some keys of one family, among so many others that Java's table has 32, 64 or 128 buckets.
@@ -80,7 +83,8 @@ fn messages(rule: &str, release: &str, keys: &[String], directory: &Path) -> Vec
 /// Checks one message against the answer of Flink, and returns what it predicts.
 fn compare(message: Option<&String>, answer: &str, case: &str) -> &'static str {
     let Some(message) = message else {
-        assert_eq!(answer, "dropped", "{case}");
+        let is_harmless = answer == "dropped" || answer == format!("dropped {INVENTED_KEY}");
+        assert!(is_harmless, "{case}: {answer}");
         return "nothing";
     };
 
