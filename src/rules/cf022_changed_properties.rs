@@ -6,6 +6,7 @@ use crate::config::NoteKind;
 use crate::config::manifest::{FaultKind, ImageMaker};
 use crate::flink::Version;
 use crate::flink::catalogue::{self, KeyMeaning};
+use crate::flink::target::{FactSource, Target};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -51,7 +52,7 @@ const FOR_PROCESSES: [&str; 4] = [
 ];
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    let Some(severity) = severity_for_script(subject) else {
+    let Some(severity) = severity_for_script(subject.target) else {
         return;
     };
 
@@ -96,8 +97,8 @@ fn is_meant_for_flink(subject: &Subject<'_>, key: &str) -> bool {
 
 /// `None` unless a container passes the variable to a start script that can be Flink's own. The severity is
 /// `Info` if fctl is not sure of that.
-pub(super) fn severity_for_script(subject: &Subject<'_>) -> Option<Severity> {
-    let started = &subject.target.started;
+pub(super) fn severity_for_script(target: &Target) -> Option<Severity> {
+    let started = &target.started;
     let mut makers = started.processes.iter().map(|process| process.image_maker);
     let first_maker = makers.next()?;
     let maker = makers
@@ -109,7 +110,7 @@ pub(super) fn severity_for_script(subject: &Subject<'_>) -> Option<Severity> {
         return None;
     }
 
-    let is_known = subject.is_release_sure() && subject.version() <= Version::V2_2;
+    let is_known = target.version_how != FactSource::Assumed && target.version <= Version::V2_2;
     Some(if is_known && maker == ImageMaker::Flink {
         Severity::Warning
     } else {

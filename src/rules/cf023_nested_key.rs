@@ -4,12 +4,14 @@ use super::cf022_changed_properties::{jvm_flags_help_text, severity_for_script};
 use super::keys::{option_of_key, rename};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::ConfigSource;
-use crate::config::{NestedKey, Nesting, NoteKind, Span};
+use crate::config::{Config, NestedKey, Nesting, NoteKind, Span};
 use crate::flink::catalogue::{self, KeyMeaning};
 use crate::flink::options;
 use crate::flink::same_value::is_default;
+use crate::flink::target::Target;
 use crate::report::Severity;
 use crate::words::counted;
+use std::collections::BTreeSet;
 
 pub(super) static RULE: Rule = Rule {
     id: "CF023",
@@ -46,17 +48,18 @@ Write the current name of the shorter key, or give it to the container's command
 
 ## Flink versions
 1.19 and later. Compared with Flink's classes from 1.19 to 2.3, and with the scripts of 1.20 and 2.2. The finding is an info
-for later images and for your own, whose script can be another one.",
+for later images, and for your own if their script or their options can be other ones.",
     check: Check::Config(check),
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    let is_sure = severity_for_script(subject) == Some(Severity::Warning)
-        && !subject.target.started.may_be_overridden;
-
     for (nested, place) in nested_keys(subject) {
         let (severity, message) = consequence(subject, nested);
-        let severity = if is_sure { severity } else { Severity::Info };
+        let severity = if is_sure(subject.target) {
+            severity
+        } else {
+            Severity::Info
+        };
         let finding = findings.at(severity, place, message);
         if is_comment(nested) {
             finding.help("delete the comments from FLINK_PROPERTIES");
@@ -65,7 +68,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
         let finding = finding.key(&nested.key).help(help_text(subject, nested));
         let entry = subject.config.get(&nested.key);
-        if let Some((entry, name)) = entry.zip(free_name(subject, &nested.key)) {
+        if let Some((entry, name)) = entry.zip(unused_current_name(subject, &nested.key)) {
             // The dropped options get an effect, and that changes what the cluster does.
             finding.fix(
                 format!("write `{name}`"),
@@ -76,8 +79,30 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 }
 
+/// The keys that surely do not reach Flink, although it starts.
+pub fn dropped_keys(config: &Config, target: &Target) -> BTreeSet<String> {
+    let dropped = config.notes.iter().filter_map(|note| match &note.kind {
+        NoteKind::NestedInProperties(nested) if nested.outcome == Nesting::DropsLongerKeys => {
+            (writes_image_file(target) && is_sure(target)).then_some(&nested.longer_keys)
+        }
+        _ => None,
+    });
+    dropped.flatten().cloned().collect()
+}
+
+/// False if the container can have another start script, or other options.
+fn is_sure(target: &Target) -> bool {
+    severity_for_script(target) == Some(Severity::Warning) && !target.started.may_be_overridden
+}
+
+fn writes_image_file(target: &Target) -> bool {
+    let mut processes = target.started.processes.iter();
+    processes.any(|process| process.config_source == ConfigSource::Image)
+        && severity_for_script(target).is_some()
+}
+
 /// True if this rule says what to do with the key.
-pub(super) fn reports(subject: &Subject<'_>, key: &str) -> bool {
+pub(super) fn gives_advice_for(subject: &Subject<'_>, key: &str) -> bool {
     nested_keys(subject).any(|(nested, _)| nested.key == key)
 }
 
@@ -87,14 +112,11 @@ fn nested_keys<'a>(subject: &'a Subject<'_>) -> impl Iterator<Item = (&'a Nested
         let NoteKind::NestedInProperties(nested) = &note.kind else {
             return None;
         };
-        let mut processes = subject.target.started.processes.iter();
-        let is_written = processes.any(|process| process.config_source == ConfigSource::Image)
-            && severity_for_script(subject).is_some();
 
-        // KY001 reports unknown keys, and it costs nothing to drop them.
+        // It costs nothing to drop comments, or unknown keys, which KY001 reports.
         let is_harmless = is_comment(nested) || has_only_unknown_keys(subject, nested);
         let matters = nested.outcome == Nesting::BreaksFile || !is_harmless;
-        (is_written && matters).then_some((nested.as_ref(), note.span))
+        (writes_image_file(subject.target) && matters).then_some((nested.as_ref(), note.span))
     })
 }
 
@@ -162,7 +184,7 @@ fn is_missed(subject: &Subject<'_>, key: &str) -> bool {
 }
 
 /// The current name of the option, if the key can simply get it.
-fn free_name(subject: &Subject<'_>, key: &str) -> Option<&'static str> {
+fn unused_current_name(subject: &Subject<'_>, key: &str) -> Option<&'static str> {
     let name = option_of_key(key, subject.version())?.key;
     // The image needs the flags that it has under that name.
     let is_taken = subject.config.get(name).is_some() || options::JVM_FLAGS.contains(&name);
@@ -171,7 +193,7 @@ fn free_name(subject: &Subject<'_>, key: &str) -> Option<&'static str> {
 
 fn help_text(subject: &Subject<'_>, nested: &NestedKey) -> String {
     let key = nested.key.as_str();
-    if let Some(name) = free_name(subject, key) {
+    if let Some(name) = unused_current_name(subject, key) {
         return format!("write `{name}`");
     }
     if options::JVM_FLAGS.contains(&key) {

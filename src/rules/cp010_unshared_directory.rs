@@ -59,9 +59,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             );
             findings
                 .at(Severity::Warning, fault.place, message)
-                .help(format!(
-                    "mount the same volume at {path} into both containers; the user flink must own it (`fctl explain CP011`)"
-                ));
+                .help(help_text(path));
         }
 
         let FaultKind::UnsharedDirectory {
@@ -78,8 +76,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         findings
             .at(Severity::Warning, fault.place, message)
             .key(option)
-            .help(format!(
-                "mount the same volume at {path} into both containers"
-            ));
+            .help(help_text(path));
     }
+}
+
+fn help_text(path: &str) -> String {
+    format!(
+        "mount the same volume at {path} into both containers; the user flink must own it (`fctl explain CP011`)"
+    )
 }

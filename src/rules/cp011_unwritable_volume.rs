@@ -1,9 +1,10 @@
 //! CP011: Flink cannot write its checkpoints to the volume of a compose file.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, HA_DIRECTORY, LOCAL_DIRECTORIES};
-use crate::flink::Version;
+use crate::config::manifest::{Disk, FaultKind, HA_DIRECTORY, LOCAL_DIRECTORIES, path_of_file_uri};
+use crate::flink::{Version, options};
 use crate::report::Severity;
+use std::path::Path;
 
 pub(super) static RULE: Rule = Rule {
     id: "CP011",
@@ -48,7 +49,9 @@ services:
 Build an image that has the directory. A new volume gets the owner of that directory:
 ```dockerfile
 FROM flink:1.20.1
+USER root
 RUN install -d -o flink -g flink /checkpoints
+USER flink
 ```
 Docker does not change a volume that has files. Delete the volume if it is empty, or change the owner of its files.
 
@@ -95,7 +98,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                     "the volume {volume} belongs to root, and Flink runs as the user flink: {effect}"
                 ),
                 format!(
-                    "build an image with `RUN install -d -o flink -g flink {mount_path}`, and create the volume again"
+                    "build an image with `RUN install -d -o flink -g flink {mount_path}` (as root), and create the volume again"
                 ),
             )
         };
@@ -103,8 +106,29 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         findings
             .at(Severity::Warning, fault.place, message)
             .key(option)
-            .help(help)
+            .help(help + savepoints_hint_text(subject, option, mount_path))
             .also(others, "the same volume");
+    }
+}
+
+/// The end of the help if savepoints are on another volume: only the JobManager's first volume is reported.
+fn savepoints_hint_text(subject: &Subject<'_>, option: &str, mount_path: &str) -> &'static str {
+    let entry = subject
+        .set(options::SAVEPOINTS)
+        .filter(|_| option != LOCAL_DIRECTORIES);
+    let is_on_other_volume = |path: String| {
+        let mut processes = subject.target.started.processes.iter();
+        !Path::new(&path).starts_with(mount_path)
+            && processes.any(|process| process.disk(&path) == Disk::Shared)
+    };
+
+    if entry
+        .and_then(|entry| path_of_file_uri(entry.text().trim()))
+        .is_some_and(is_on_other_volume)
+    {
+        "; the user flink must own the volume for savepoints, too"
+    } else {
+        ""
     }
 }
 

@@ -1,6 +1,6 @@
 //! HA007: HA data or checkpoints are on a local disk.
 
-use super::keys::{STOP_JOBS_FIRST, shared_directory};
+use super::keys::{STOP_JOBS_FIRST, s3_hint_text, shared_directory};
 use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
@@ -125,19 +125,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     } else {
         Severity::Warning
     };
-    let help = if reason == LocalReason::DiskOfContainer {
-        let storage = "mount one volume that the user flink owns at this path into the containers of JobManager and TaskManagers, or use storage such as s3:// with its plugin";
-        if options::SAVEPOINTS.contains(&name) {
-            storage.to_owned()
-        } else {
-            format!("{storage} ({STOP_JOBS_FIRST})")
-        }
-    } else {
-        format!(
-            "use storage that every JobManager can reach, for example `{}` ({STOP_JOBS_FIRST}); if the path is shared (NFS), give --assume-shared",
-            shared_directory(subject, directory_name(name))
-        )
-    };
+    let help = help_text(subject, name, reason);
     let message = format!("`{name}` {}", reason.text(has_ha));
     let finding = findings.value(severity, entry, message).help(help);
 
@@ -148,6 +136,24 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     {
         finding.elsewhere(file, master.span, "more than one JobManager host");
     }
+}
+
+fn help_text(subject: &Subject<'_>, option: &str, reason: LocalReason) -> String {
+    const VOLUME: &str = "mount one volume that the user flink owns at this path into the containers of JobManager and TaskManagers, or use storage such as s3:// with its plugin";
+
+    let other_way = match reason {
+        LocalReason::DiskOfContainer if options::SAVEPOINTS.contains(&option) => {
+            return VOLUME.to_owned();
+        }
+        LocalReason::DiskOfContainer => return format!("{VOLUME} ({STOP_JOBS_FIRST})"),
+        LocalReason::DiskOfPod => "or mount a persistent volume that all pods share",
+        _ => "if the path is shared (NFS), give --assume-shared",
+    };
+    format!(
+        "use storage that every JobManager can reach, for example `{}` ({STOP_JOBS_FIRST}); {other_way}{}",
+        shared_directory(subject, directory_name(option)),
+        s3_hint_text(subject)
+    )
 }
 
 /// What a shared directory for this option is called.

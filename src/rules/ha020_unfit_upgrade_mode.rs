@@ -1,5 +1,6 @@
 //! HA020: the upgrade mode of a FlinkDeployment needs options that are not set.
 
+use super::keys::{s3_hint_text, shared_directory};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::flink::options::{CHECKPOINTS, RenamedOption, SAVEPOINTS, key_in};
@@ -56,7 +57,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         );
         let finding = findings
             .at(Severity::Error, word.span, message)
-            .help(format!("{help}, unless the operator's defaults do"));
+            .help(format!(
+                "{help}, unless the operator's defaults do{}",
+                s3_hint_text(subject)
+            ));
         if object.is_deployment() {
             finding.rests_on_missing();
         }
@@ -83,8 +87,9 @@ fn missing_directory(subject: &Subject<'_>, mode: &str) -> Option<Missing> {
     };
     let set_option = |keys: RenamedOption, directory: &str| {
         format!(
-            "set `{}: s3://flink/{directory}`",
-            key_in(keys, subject.version())
+            "set `{}: {}`",
+            key_in(keys, subject.version()),
+            shared_directory(subject, directory)
         )
     };
 

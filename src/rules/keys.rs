@@ -1,7 +1,7 @@
 //! What the rules about keys have in common.
 
 use super::subject::Subject;
-use crate::config::manifest::{ConfigSource, FlinkProcess, path_of_file_uri};
+use crate::config::manifest::{ConfigSource, FlinkProcess, HADOOP_CLASSPATH, path_of_file_uri};
 use crate::config::value;
 use crate::config::{Entry, Origin, Span};
 use crate::flink::catalogue::{KeyMeaning, Spec, meaning_of_key};
@@ -214,23 +214,38 @@ fn shared_volume(subject: &Subject<'_>) -> Option<String> {
 /// A directory for Flink on the file system that the configuration uses for other directories:
 /// `gs://bucket/flink`. `None` if they are all on local disks.
 fn own_storage(subject: &Subject<'_>) -> Option<String> {
+    let lacks_hadoop = lacks_hadoop(subject);
     let mut directories = options::recovery_directories(subject.config, subject.version());
     directories.find_map(|entry| {
         let text = entry.text();
         let path = Path::parse(&text).ok()?;
         let scheme = path
             .scheme
-            .filter(|scheme| !scheme.eq_ignore_ascii_case("file"))?;
+            .filter(|scheme| !scheme.eq_ignore_ascii_case("file"))
+            .filter(|scheme| scheme != "hdfs" || !lacks_hadoop)?;
         let authority = path.authority.unwrap_or_default();
         // Neither placeholders nor credentials.
         let is_usual = |c: char| c.is_ascii_alphanumeric() || "-._:".contains(c);
-        if !authority.chars().all(is_usual) {
+        // On Azure, `@` stands between the container and the account.
+        let is_on_azure = ["abfs", "abfss", "wasb", "wasbs"].contains(&scheme.as_str())
+            && !authority.contains(':');
+        if !authority
+            .chars()
+            .all(|c| is_usual(c) || is_on_azure && c == '@')
+        {
             return None;
         }
         // A bucket of this name needs no such directory.
         let directory = if authority == "flink" { "" } else { "/flink" };
         Some(format!("{scheme}://{authority}{directory}"))
     })
+}
+
+/// True if a container is known to have no jars of Hadoop.
+fn lacks_hadoop(subject: &Subject<'_>) -> bool {
+    let processes = subject.target.started.processes.iter();
+    let mut plugins = processes.filter_map(|process| process.plugins.as_ref());
+    plugins.any(|jars| !jars.iter().any(|jar| jar == HADOOP_CLASSPATH))
 }
 
 /// The lines of a restart strategy that does not give up soon: `` `restart-strategy.type: exponential-delay` ``.

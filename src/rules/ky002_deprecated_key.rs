@@ -56,7 +56,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         }
         // In Flink's images, the current name can have further effects. These rules know them.
-        if cf023_nested_key::reports(subject, &entry.key) || loses_to_image(subject, entry) {
+        if cf023_nested_key::gives_advice_for(subject, &entry.key) || loses_to_image(subject, entry)
+        {
             continue;
         }
 

@@ -94,8 +94,16 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         (None, Some(mode)) => findings.value(Severity::Warning, mode, message),
         (None, None) => return,
     };
+    let cleanup = if missing
+        .iter()
+        .any(|permission| permission.resource == "pods")
+    {
+        "; to remove TaskManagers, it needs delete for pods, too"
+    } else {
+        ""
+    };
     finding.help(format!(
-        "bind a role to the account that allows {}",
+        "bind a role to the account that allows {}{cleanup}",
         permissions_text(&missing)
     ));
 }

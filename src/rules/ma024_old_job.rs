@@ -16,7 +16,8 @@ reads the jobs in the same Git repository, and looks for classes that Flink 2 ha
 `SinkFunction`, `Time`, `RestartStrategies` and their relatives.
 
 The rule is silent if the repository also names an image of Flink 1 or builds a job for Flink 2, and if kustomize or another
-compose file can replace the image. CF013 checks a container that mounts a configuration.
+compose file can replace the image. A job that its Dockerfile starts with `java -jar` does not count.
+CF013 checks a container that mounts a configuration.
 
 ## Why it matters
 The cluster starts, but the job fails when it is submitted. A host that pulled the image before Flink 2 still runs the job,

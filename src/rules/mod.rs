@@ -23,7 +23,7 @@ mod cf019_unread_values;
 mod cf020_open_last_line;
 mod cf021_refused_document;
 mod cf022_changed_properties;
-mod cf023_nested_key;
+pub mod cf023_nested_key;
 mod characters;
 mod cluster_rule;
 pub mod clusters;

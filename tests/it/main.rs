@@ -94,6 +94,7 @@ mod terminal;
 mod unused_features;
 mod unused_parts;
 mod which_file;
+mod working_help;
 mod workloads;
 mod written;
 mod wrong_keys;

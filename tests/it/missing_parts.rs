@@ -7,7 +7,7 @@ use crate::hidden_faults::{cluster, in_compose, with_options};
 const NONE: [&str; 0] = [];
 
 /// A FlinkDeployment with this `flinkConfiguration`. `fields` are further lines of `spec`.
-fn deployment(options: &str, fields: &str) -> String {
+pub(crate) fn deployment(options: &str, fields: &str) -> String {
     format!(
         "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nmetadata: {{name: wren}}\nspec:\n  \
          flinkVersion: v1_18\n  flinkConfiguration: {{{options}}}\n  {fields}\n"
@@ -15,30 +15,30 @@ fn deployment(options: &str, fields: &str) -> String {
 }
 
 /// `fields` are further fields of its container.
-fn pod(role: &str, image: &str, fields: &str) -> String {
+pub(crate) fn pod(role: &str, image: &str, fields: &str) -> String {
     format!(
         "---\napiVersion: v1\nkind: Pod\nmetadata: {{name: {role}, labels: {{app: wren, role: {role}}}}}\nspec:\n  \
          containers:\n  - {{name: main, image: '{image}', {fields}}}\n"
     )
 }
 
-fn config_map(option: &str) -> String {
+pub(crate) fn config_map(option: &str) -> String {
     format!(
         "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: conf}}\ndata:\n  flink-conf.yaml: '{option}'\n"
     )
 }
 
 /// A pod that mounts [`config_map`].
-fn with_config_map(role: &str, image: &str, fields: &str) -> String {
+pub(crate) fn with_config_map(role: &str, image: &str, fields: &str) -> String {
     let fields = format!("{fields}, volumeMounts: [{{name: a, mountPath: /opt/flink/conf}}]");
     pod(role, image, &fields) + "  volumes: [{name: a, configMap: {name: conf}}]\n"
 }
 
-fn in_manifest(rule: &str, manifest: &str) -> Vec<String> {
+pub(crate) fn in_manifest(rule: &str, manifest: &str) -> Vec<String> {
     severities(rule, &[("wren.yaml", manifest)])
 }
 
-fn first_help(rule: &str, name: &str, text: &str) -> String {
+pub(crate) fn first_help(rule: &str, name: &str, text: &str) -> String {
     let directory = repository(&[(name, text)]);
     let report = validate(directory.path(), &["--select", rule, name]).json();
     let help = report["diagnostics"][0]["help"].as_str();

@@ -54,7 +54,9 @@ fn load_config(path: &InputPath, args: &Show, host: &mut Host<'_>) -> Result<Loa
         Error::path(&path.given, "no Flink configuration found", "")
     })?;
     let (from, options) = (path.from.clone(), LoadOptions::default());
-    gather::load_config(&file, from, &args.target, options, &mut host.input())
+    let mut loaded = gather::load_config(&file, from, &args.target, options, &mut host.input())?;
+    loaded.remove_dropped_options();
+    Ok(loaded)
 }
 
 fn object(loaded: &LoadedConfig, args: &Show) -> Value {

@@ -1,12 +1,28 @@
-//! Says which lines of a `flink-conf.yaml` Flink ignores. A command that draws a conclusion from the
+//! Says which lines of a configuration Flink ignores. A command that draws a conclusion from the
 //! configuration would otherwise hide the cause.
 
 use super::assessed::LoadedConfig;
-use crate::config::{Note, NoteKind};
+use crate::config::{Note, NoteKind, Origin};
+use crate::flink::Settings;
 use crate::report::Section;
+use crate::rules::cf023_nested_key::dropped_keys;
 use crate::words::counted;
 
 impl LoadedConfig {
+    /// Removes the options that the start script of an image drops (CF023). Call this after the rules,
+    /// which check what the author wrote.
+    pub(crate) fn remove_dropped_options(&mut self) {
+        let dropped = dropped_keys(&self.config, &self.target);
+        if dropped.is_empty() {
+            return;
+        }
+
+        let entries = &mut self.config.entries;
+        entries.retain(|entry| entry.origin != Origin::File || !dropped.contains(&entry.key));
+        self.settings =
+            Settings::resolve(&self.config, self.target.version, self.target.distribution);
+    }
+
     /// `Flink ignores line 1 of flink-conf.yaml: a space must follow the colon`. `None` if Flink
     /// reads every line.
     pub(crate) fn ignored_lines_text(&self) -> Option<String> {

@@ -7,6 +7,7 @@ use super::file_text::LoadedConfigs;
 use super::files_around::{is_script, is_yaml};
 use super::job_version::named_version;
 use super::project_files::{ProjectFiles, repository_root};
+use crate::config::dockerfile;
 use crate::config::manifest::{FaultKind, contains_any, path_of_file_uri};
 use crate::flink::version::NamedVersion;
 use crate::flink::{Version, options, removed_classes};
@@ -120,6 +121,7 @@ impl JobCode {
             code.add_file(path);
             if !had_old_job && code.old_job.is_some() {
                 code.old_job_version = built_for(path, &project);
+                code.old_job.take_if(|_| brings_own_flink(path, &project));
             }
         }
 
@@ -206,6 +208,17 @@ fn built_for(job: &Path, project: &ProjectFiles) -> Option<NamedVersion> {
         .filter(is_above)
         .filter_map(|file| Some((file.components().count(), named_version(&read_text(file)?)?)));
     versions.max().map(|(_, version)| version)
+}
+
+/// True if a Dockerfile above a job starts it with `java -jar`. The job then runs on the Flink in its jar.
+fn brings_own_flink(job: &Path, project: &ProjectFiles) -> bool {
+    let is_above = |file: &&PathBuf| {
+        file.ends_with("Dockerfile") && file.parent().is_some_and(|parent| job.starts_with(parent))
+    };
+    let dockerfiles = project.files.iter().filter(is_above);
+    let images = dockerfiles.filter_map(|file| dockerfile::read(&read_text(file)?, None, &[]));
+    let mut commands = images.flat_map(|image| image.entrypoint.into_iter().chain(image.command));
+    commands.any(|command| command.contains("java") && command.contains("-jar"))
 }
 
 /// True if the repository can start Flink 1, or has jobs for Flink 2.

@@ -311,8 +311,12 @@ impl CheckedConfig {
     /// Renders the findings.
     fn finish(self, run: &ValidateRun<'_>) -> ConfigResult {
         let Self {
-            loaded, mut report, ..
+            mut loaded,
+            mut report,
+            ..
         } = self;
+        loaded.remove_dropped_options();
+
         let args = run.args;
         let stats = FindingStats::of(&report.diagnostics);
         let fail_on = run.fail_on(&loaded);

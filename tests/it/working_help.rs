@@ -1,0 +1,92 @@
+//! Help that names all that is needed, and results that are true for the way in which Flink is started.
+
+use crate::given_files::{repository, validate};
+use crate::hidden_faults::{in_compose, with_options};
+use crate::missing_parts::{deployment, first_help};
+use crate::support::fctl;
+
+#[test]
+fn help_with_s3_names_the_plugin() {
+    let local = deployment("state.checkpoints.dir: 'file:///wren'", "");
+    let without_directory = deployment("", "job: {upgradeMode: last-state}");
+
+    for (rule, manifest) in [("HA007", local), ("HA020", without_directory)] {
+        let help = first_help(rule, "wren.yaml", &manifest);
+        assert!(
+            help.ends_with("S3 also needs its plugin and credentials"),
+            "{help}"
+        );
+        assert!(!help.contains("--assume-shared"), "{help}");
+    }
+}
+
+#[test]
+fn help_stays_on_the_storage_that_works() {
+    for (storage, advised) in [
+        ("gs://wren", "gs://wren/flink/savepoints"),
+        ("abfs://jobs@wren.example", "@wren.example/flink/savepoints"),
+        ("abfs://jobs:word@wren.example", "s3://flink/savepoints"),
+    ] {
+        let options = format!("state.checkpoints.dir: '{storage}/a'");
+        let manifest = deployment(&options, "job: {upgradeMode: savepoint}");
+        let help = first_help("HA020", "wren.yaml", &manifest);
+        assert!(help.contains(advised), "{help}");
+    }
+
+    let without_hadoop = with_options(
+        "high-availability: zookeeper\\nstate.checkpoints.dir: hdfs:///a",
+        "",
+    );
+    assert!(first_help("HA003", "compose.yaml", &without_hadoop).contains("s3://flink/recovery"));
+}
+
+#[test]
+fn the_volume_for_savepoints_needs_its_owner_too() {
+    let names_savepoints = |directory: &str| {
+        let options =
+            format!("state.checkpoints.dir: file:///a\\nstate.savepoints.dir: file://{directory}");
+        let compose = with_options(&options, "volumes: ['one:/a', 'two:/b']");
+        first_help("CP011", "compose.yaml", &compose).contains("for savepoints")
+    };
+    assert!(names_savepoints("/b"));
+    assert!(!names_savepoints("/a/b"));
+}
+
+#[test]
+fn an_option_that_the_image_drops_does_not_count() {
+    for (key, is_kept) in [("restart-strategy", false), ("restart-strategy.type", true)] {
+        let compose = format!(
+            "services:\n  jobmanager:\n    image: flink:1.20.1\n    command: jobmanager\n    environment:\n      \
+             FLINK_PROPERTIES: \"{key}: fixed-delay\\nrestart-strategy.fixed-delay.attempts: 4711\"\n"
+        );
+        let directory = repository(&[("compose.yaml", &compose)]);
+        let show = fctl(["config", "show", "--format", "json", "compose.yaml"]);
+
+        for run in [
+            validate(directory.path(), &["compose.yaml"]),
+            show.dir(directory.path()).run(),
+        ] {
+            let data = run.json()["data"].to_string();
+            assert_eq!(data.contains("4711"), is_kept, "{data}");
+        }
+    }
+}
+
+#[test]
+fn a_job_with_its_own_flink_needs_no_cluster() {
+    let compose = with_options("", "").replace("1.18.1", "latest");
+    let job = (
+        "job/src/Wren.java",
+        "import org.apache.flink.api.java.DataSet;\nDataSet a;\n",
+    );
+    let check = |path| {
+        in_compose(
+            "MA024",
+            &compose,
+            &[job, (path, "FROM openjdk\nCMD java -jar a.jar\n")],
+        )
+    };
+
+    assert!(check("job/Dockerfile").is_empty());
+    assert_eq!(check("producer/Dockerfile"), ["warning"]);
+}
