@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 `spec.job.upgradeMode: stateless`, which is also the default, in a FlinkDeployment whose job makes checkpoints in a
-directory. A job with `execution.runtime-mode: BATCH` makes none.
+directory. A job with `execution.runtime-mode: BATCH` makes none. Its code can turn them on, as for HA029.
 
 ## Why it matters
 After each change of `spec`, also of the image or of a memory size, the Flink Kubernetes operator cancels the job and
@@ -62,7 +62,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let autoscaler = autoscaler(subject);
     let mode = subject.config.get("execution.runtime-mode");
     let is_batch = mode.is_some_and(|mode| mode.text().trim().eq_ignore_ascii_case("batch"));
-    let makes_checkpoints = !is_batch && (checkpointing.is_on || autoscaler.is_some());
+    let is_on = checkpointing.is_on || subject.target.started.checkpointing_application.is_some();
+    let makes_checkpoints = !is_batch && (is_on || autoscaler.is_some());
     if !is_stateless || !makes_checkpoints || subject.set(CHECKPOINTS).is_none() {
         return;
     }
@@ -78,7 +79,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     } else {
         "each change of `spec` starts the job without its state, although it makes checkpoints"
     };
-    let help = if checkpointing.is_on {
+    let help = if is_on {
         "write `upgradeMode: last-state`, unless the job needs no state"
     } else {
         "write `upgradeMode: last-state` and let the job take checkpoints, unless it needs no state"
@@ -91,7 +92,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .key("spec.job.upgradeMode")
             .help(help)
             .fix("write `last-state`", false, vec![edit]);
-    } else if let Some(entry) = autoscaler.or_else(|| subject.entry(checkpointing.interval.entry()))
+    } else if let Some(entry) = autoscaler
+        .or_else(|| subject.entry(checkpointing.interval.entry()))
+        .or_else(|| subject.set(CHECKPOINTS))
     {
         findings
             .value(severity, entry, message)

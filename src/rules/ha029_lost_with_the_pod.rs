@@ -1,9 +1,10 @@
 //! HA029: jobs on Kubernetes that make checkpoints, and lose them with the JobManager.
 
-use super::keys::{ha_lines_text, s3_hint_text};
+use super::keys::{advised_name, ha_lines_text, s3_hint_text, shared_directory};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::Role;
 use crate::flink::ha::HaMode;
+use crate::flink::options::CHECKPOINTS;
 use crate::flink::target::Deployment;
 use crate::report::Severity;
 
@@ -17,7 +18,8 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 High availability should be on if Flink runs on Kubernetes and the configuration turns on checkpoints. For a session
-cluster, the finding is an info.
+cluster, the finding is an info. The job of an application can also turn checkpoints on in its code. fctl finds that code in the
+same repository by the job's class, or by a directory with the name of its jar.
 
 ## Why it matters
 Kubernetes replaces pods all the time: when a node is drained or fails, and when a container runs out of memory. Without
@@ -51,7 +53,8 @@ All.",
 
 fn is_reported(subject: &Subject<'_>) -> bool {
     let has_ha = subject.settings.ha.mode.value.is_active();
-    let makes_checkpoints = subject.settings.checkpointing.is_on;
+    let makes_checkpoints = subject.settings.checkpointing.is_on
+        || subject.target.started.checkpointing_application.is_some();
     let is_on_kubernetes = subject.target.deployment == Deployment::Kubernetes
         && !subject.target.started.is_in_compose;
     makes_checkpoints && !has_ha && is_on_kubernetes && is_for_job_manager(subject)
@@ -73,10 +76,9 @@ fn is_for_job_manager(subject: &Subject<'_>) -> bool {
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    let interval = subject.entry(subject.settings.checkpointing.interval.entry());
-    let Some(interval) = interval.filter(|_| is_reported(subject)) else {
+    if !is_reported(subject) {
         return;
-    };
+    }
 
     let consequence = if runs_one_job(subject) {
         "the job starts again without its checkpoints"
@@ -93,13 +95,30 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     } else {
         Severity::Warning
     };
-    let finding = findings
-        .entry(
+    let message = format!(
+        "high availability is off: when Kubernetes replaces the JobManager's pod, {consequence}"
+    );
+
+    let interval = subject.entry(subject.settings.checkpointing.interval.entry());
+    let name = subject
+        .target
+        .object
+        .as_ref()
+        .and_then(|object| object.name.as_ref());
+    let finding = match (
+        interval,
+        name.zip(subject.target.started.checkpointing_application.as_ref()),
+    ) {
+        (Some(interval), _) => findings.entry(severity, interval, message),
+        (None, Some((name, job_file))) => findings.at(
             severity,
-            interval,
-            format!("high availability is off: when Kubernetes replaces the JobManager's pod, {consequence}"),
-        )
-        .help(help_text(subject) + s3_hint_text(subject));
+            name.span,
+            format!("{job_file} takes checkpoints, but {message}"),
+        ),
+        (None, None) => return,
+    };
+    let finding =
+        finding.help(help_text(subject) + &directory_text(subject) + s3_hint_text(subject));
     if subject.settings.ha.mode.entry().is_none() {
         finding.rests_on_missing();
     }
@@ -120,6 +139,18 @@ fn help_text(subject: &Subject<'_>) -> String {
         format!(", with `{CLUSTER_ID}: orders`")
     };
     format!("set {lines}{id_line}; the pods need a service account that may change ConfigMaps")
+}
+
+/// A further part of the help if only the job turns checkpoints on. Beside an interval, CP001 says this.
+fn directory_text(subject: &Subject<'_>) -> String {
+    if subject.settings.checkpointing.is_on || subject.set(CHECKPOINTS).is_some() {
+        return String::new();
+    }
+    format!(
+        "; set `{}: {}`, too, unless the job names a directory",
+        advised_name(subject, CHECKPOINTS),
+        shared_directory(subject, "checkpoints")
+    )
 }
 
 /// True if the JobManager starts the job itself.

@@ -128,6 +128,7 @@ fn check_autoscaler(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 /// The option that an entry means. For a size such as `512m`, this is not the similar option for a
 /// fraction, but the one for a size beside it.
 fn fitting_key(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey) -> Option<SimilarKey> {
+    const BLOCK_CACHE: &str = "state.backend.rocksdb.block.cache-size";
     const OWN_PATTERNS: &str = "classloader.parent-first-patterns.additional";
 
     // This option is for the client of Kafka.
@@ -146,6 +147,16 @@ fn fitting_key(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey) -> Opt
     let text = entry.text();
     let is_size = text.trim().ends_with(|c: char| c.is_ascii_alphabetic())
         && value::parse_memory(&text).is_ok();
+    // A block has some kilobytes. People who write many megabytes mean the cache for blocks.
+    if similar.key == "state.backend.rocksdb.block.blocksize"
+        && value::parse_memory(&text).is_ok_and(|bytes| bytes >= 32 << 20)
+    {
+        return Some(SimilarKey {
+            key: BLOCK_CACHE,
+            similar_to: BLOCK_CACHE,
+        });
+    }
+
     let spec = catalogue::find_option(similar.key, version);
     let is_fraction = spec.is_some_and(|spec| [Type::Float, Type::Double].contains(&spec.kind));
     if !is_size || !is_fraction {

@@ -159,10 +159,17 @@ fn report_container(name: &PlacedText, others: &[PlacedText], findings: &mut Fin
         name.text
     );
     let title = "write `flink-main-container`";
-    findings
+    let finding = findings
         .at(Severity::Error, name.span, message)
         .key("spec.podTemplate")
-        .also(others.iter().map(|other| other.span), "nor has this one")
+        .also(others.iter().map(|other| other.span), "nor has this one");
+
+    // Only one container can have that name.
+    if !others.is_empty() {
+        finding.help("keep one container with the name flink-main-container, and give each other one an `image`");
+        return;
+    }
+    finding
         .help(format!(
             "{title}, which is the name of Flink's container, or add an `image`"
         ))

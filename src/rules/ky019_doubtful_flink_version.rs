@@ -20,9 +20,9 @@ In a FlinkDeployment, `flinkVersion` must be the version of the image. This is c
 the tag of another image can be a version of its own. Without a version, as in `flink:latest`, such an image is the newest
 Flink. Operators from 1.7 on refuse `v1_13` and `v1_14`. That is only an info if the image has this version, too, or if a
 script or README around the file installs an older operator. A newer image of Flink 1, or of Flink 2 after `v2_0`, is an info
-for a session cluster.
+for a session cluster. For an image that the project builds, the base in its Dockerfile counts.
 
-In other manifests, the rule compares the images of JobManager and TaskManager, if both are those of the Flink project. A
+In other manifests and in compose files, the rule compares JobManager and TaskManager, if their images are the Flink project's. A
 TaskManager does not register if only one of the two has Flink 1.18 or later, or if only one has Flink 2.
 
 fctl knows Flink 1.12 and later. For an older version, it makes only those checks that are right for all versions. It also
@@ -146,6 +146,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     // Amazon's operator has versions of its own.
     if let Some(object) = object.filter(|object| !object.is_of_emr) {
         check_declared_version(subject, object, findings);
+        check_own_image(subject, object, findings);
     }
 }
 
@@ -239,6 +240,39 @@ fn check_declared_version(subject: &Subject<'_>, object: &Object, findings: &mut
         let is_intended = image_version.is_some() || subject.target.started.has_old_operator;
         report_refused_version(&word.text, word.span, is_intended, findings);
     }
+}
+
+/// Compares `flinkVersion` with the base of the project's Dockerfile.
+fn check_own_image(subject: &Subject<'_>, object: &Object, findings: &mut Findings<'_>) {
+    let built = subject
+        .target
+        .started
+        .own_image
+        .as_ref()
+        .filter(|_| object.image_version().is_none());
+    let base = built
+        .and_then(|built| ImageVersion::of(&built.base))
+        .filter(|base| base.is_official);
+    let (Some(base), Some(word)) = (base, &object.flink_version) else {
+        return;
+    };
+    let (Some(version), Some(declared)) = (named_version(&base), NamedVersion::read(&word.text))
+    else {
+        return;
+    };
+    if version == declared || base.is_latest() && declared >= Version::V2_0.into() {
+        return;
+    }
+
+    let (severity, consequence) = mismatch(object, declared, version);
+    let message = format!(
+        "`{}` is not the version of `FROM {}` in the project's Dockerfile: {consequence}",
+        word.text, base.image
+    );
+    findings
+        .at(severity.min(Severity::Warning), word.span, message)
+        .key("spec.flinkVersion")
+        .help("name the Flink version of the job in both places");
 }
 
 fn report_mismatch(

@@ -16,6 +16,7 @@ The roles of `spec.serviceAccount` of a FlinkDeployment, and those of `serviceAc
 
 In native mode, which is the default of a FlinkDeployment, the account needs `list`, `watch` and `create` for pods, and `get`
 for deployments. With Kubernetes high availability, it needs `get`, `watch`, `create` and `update` for ConfigMaps.
+TaskManagers then read ConfigMaps, too: they are reported if only the pod of the JobManager names an account.
 
 The rule reports the account `default`, which has no role by itself, and an account that the project defines, together with
 each role that is bound to it. It is silent for the account `flink`, which the chart of the operator creates. It is also silent
@@ -57,6 +58,32 @@ const OTHER_LOGINS: [&str; 2] = [
 ];
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    check_job_manager(subject, findings);
+    check_task_managers(subject, findings);
+}
+
+/// TaskManagers find the leader in its ConfigMap.
+fn check_task_managers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let allowed = subject.target.started.task_manager_permissions.as_ref();
+    let is_refused = allowed
+        .is_some_and(|allowed| !allowed.iter().any(|p| p.resource == "configmaps"))
+        && has_kubernetes_ha(subject)
+        && OTHER_LOGINS
+            .iter()
+            .all(|key| subject.config.get(key).is_none());
+
+    if let Some(mode) = subject
+        .entry(subject.settings.ha.mode.entry())
+        .filter(|_| is_refused)
+    {
+        let message = "the TaskManagers have the service account `default`, which no role lets read ConfigMaps: they never find the leader";
+        findings
+            .value(Severity::Warning, mode, message)
+            .help("give their pods the `serviceAccountName` of the JobManager");
+    }
+}
+
+fn check_job_manager(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let started = &subject.target.started;
     let (Some(object), Some(allowed)) = (subject.target.object.as_deref(), &started.permissions)
     else {

@@ -1,7 +1,7 @@
 //! MA017: the command of a container leaves no process of Flink running.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::FaultKind;
+use crate::config::manifest::{FaultKind, WorkloadFault};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -13,7 +13,7 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 The commands of containers with an image of the Flink project, and of services whose Dockerfile keeps its start script:
 
-- No command: the image prints how it is used, and exits.
+- No command: the image prints how it is used, and exits. A warning for a pod whose image the project builds without `CMD`.
 - `command: [\"jobmanager\"]` in a pod, or `entrypoint: jobmanager` in a compose file: this replaces the start script of
   the image, and there is no program `jobmanager`.
 - `jobmanager.sh start` and `start-cluster.sh`: they start a process in the background and end, and the container with
@@ -50,6 +50,7 @@ All.",
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
+        let mut severity = Severity::Error;
         let (message, help, label) = match &fault.kind {
             FaultKind::HiddenJars { directory } => (
                 format!(
@@ -80,13 +81,22 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 "mount the jar of the job into /opt/flink/usrlib, here and for the TaskManagers",
                 "the same command",
             ),
+            FaultKind::Workload(WorkloadFault::NoCommandInOwnImage { .. }) => {
+                // Another Dockerfile can build the image.
+                severity = Severity::Warning;
+                (
+                    "neither this container nor the project's Dockerfile has a command: the image prints how it is used, and exits".to_owned(),
+                    "add `args` with jobmanager, standalone-job or taskmanager",
+                    "the same image",
+                )
+            }
             FaultKind::NothingRuns { command, help } => {
                 (command_text(command), help.as_str(), "the same command")
             }
             _ => continue,
         };
         findings
-            .at(Severity::Error, fault.place, message)
+            .at(severity, fault.place, message)
             .help(help)
             .also(fault.other_places.iter().copied(), label);
     }

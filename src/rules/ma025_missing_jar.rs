@@ -19,6 +19,8 @@ Compose files, and the repository around them:
 - A service gets a `.sql` file or a job for PyFlink, from a volume or its Dockerfile. That file uses the connector for Kafka,
   JDBC, Elasticsearch, or the changes in MySQL or PostgreSQL.
   The rule is silent if the image, a volume or a command can add a jar, or if a file of the repository names that jar.
+- A Dockerfile puts `flink-connector-kafka` into `lib`, and nothing adds `kafka-clients` there. A copy in the jar of the job
+  does not help, because Flink loads the connector from `lib`.
 - `FLINK_PROPERTIES` has `-javaagent` with a file that no volume brings. This is an error: the JVM does not start.
 
 ## Why it matters
@@ -78,7 +80,13 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 format!(
                     "{job_file} uses the connector {connector}, which this image does not have: Flink refuses the job"
                 ),
-                "put the jar of the connector into /opt/flink/lib of each container of Flink, with a volume or a Dockerfile",
+                "put the jar of each connector of the job into /opt/flink/lib of each container of Flink, with a volume or a Dockerfile",
+            ),
+            FaultKind::ThinConnector { jar } => (
+                format!(
+                    "the Dockerfile puts {jar} into `lib` without kafka-clients: jobs that use Kafka fail"
+                ),
+                "add the jar of kafka-clients beside it; for SQL and PyFlink, you can use flink-sql-connector-kafka instead",
             ),
             _ => continue,
         };

@@ -147,6 +147,7 @@ mod ma022_no_task_manager;
 mod ma023_old_connector;
 mod ma024_old_job;
 mod ma025_missing_jar;
+mod ma026_unstartable_job;
 mod merged_findings;
 mod misread;
 pub mod mitigations;
@@ -396,6 +397,7 @@ pub static RULES: &[&Rule] = &[
     &ma023_old_connector::RULE,
     &ma024_old_job::RULE,
     &ma025_missing_jar::RULE,
+    &ma026_unstartable_job::RULE,
     &rs001_disabled_restart::RULE,
     &rs002_implicit_strategy::RULE,
     &rs003_no_default_restart::RULE,

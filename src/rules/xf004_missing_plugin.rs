@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
     summary: "A path needs a plugin that is not installed in the Flink home of the file, or not enabled in its containers",
     explain: "\
 ## What it checks
-The schemes of the directories for HA data, checkpoints and savepoints, compared with the jars below `plugins` and in
+`fs.default-scheme` and the directories for HA data, checkpoints and savepoints, compared with the jars below `plugins` and in
 `lib`, if the file is in a Flink home. For containers and FlinkDeployments with an image of the Flink project, the variable
 `ENABLE_BUILT_IN_PLUGINS` counts: these images enable no plugin for a file system by themselves. An image that a compose
 file builds `FROM flink` counts, too, if its Dockerfile keeps the entry point, runs no script, and adds no plugin and no unknown jar.
@@ -75,7 +75,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
 
-    for entry in recovery_directories(subject.config, subject.version()) {
+    let directories = recovery_directories(subject.config, subject.version());
+    for entry in directories.chain(subject.config.get("fs.default-scheme")) {
         let path = Path::parse(&entry.text()).ok();
         let Some(scheme) = path.and_then(|path| path.scheme) else {
             continue;

@@ -1,7 +1,7 @@
 //! XF009: a TaskManager or a client has no address of its JobManager, or a wrong one.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{ConfigSource, FaultKind, FlinkProcess, ImageMaker};
+use crate::config::manifest::{ConfigSource, FaultKind, FlinkProcess, ImageMaker, JobClient};
 use crate::flink::target::FileRole;
 use crate::report::Severity;
 
@@ -30,8 +30,9 @@ A ConfigMap that a TaskManager mounts must have the address itself: the start sc
 
 `jobmanager start-foreground` is a wrong address, too: `jobmanager.sh` takes the second word for the name of the host.
 
-A service that runs `flink run` or `sql-client.sh` needs an address, too. It gets a warning if it has no configuration, no
-variable of Flink and no argument such as `-m`. That is an info if a job of the repository can name its cluster itself.
+A service that runs `flink run`, `sql-client.sh` or `sql-gateway.sh` needs an address, too. It gets a warning if it has no
+configuration file, no `rest.address` and no argument such as `-m`. `jobmanager.rpc.address` is enough only up to Flink 1.14:
+later images have their own `rest.address`. The finding is an info if a job of the repository can name its cluster itself.
 `flink run -m HOST:6123` is a warning, too: that port is not the one of the REST API.
 
 ## Why it matters
@@ -178,19 +179,24 @@ fn check_clients(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
         let FaultKind::ClientWithoutAddress {
             service,
-            is_for_sql,
+            client,
+            may_have_rpc_address,
         } = &fault.kind
         else {
             continue;
         };
-        let help = if *is_for_sql {
+        let help = if *client == JobClient::Run {
+            format!("add `-m {service}:8081` behind `flink run`")
+        } else {
             format!(
                 "set `rest.address: {service}` in FLINK_PROPERTIES; an `entrypoint` replaces the script that reads this variable"
             )
-        } else {
-            format!("add `-m {service}:8081` behind `flink run`")
         };
-        let message = "this client has no address of the JobManager and calls its own container: it submits no job";
+        let message = if *may_have_rpc_address {
+            "this client ignores `jobmanager.rpc.address`, and calls the image's `rest.address`, which is its own container: it submits no job"
+        } else {
+            "this client has no address of the JobManager and calls its own container: it submits no job"
+        };
         findings
             .at(Severity::Warning, fault.place, message)
             .key("rest.address")

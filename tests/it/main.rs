@@ -88,6 +88,7 @@ mod spread_manifests;
 mod start_script;
 mod status;
 mod storage;
+mod submitted_jobs;
 mod support;
 mod switchover;
 mod terminal;

@@ -1,7 +1,8 @@
 //! Help that names all that is needed, and results that are true for the way in which Flink is started.
 
+use crate::field_samples::severities;
 use crate::given_files::{repository, validate};
-use crate::hidden_faults::{in_compose, with_options};
+use crate::hidden_faults::{GIT, in_compose, with_options};
 use crate::missing_parts::{deployment, first_help};
 use crate::support::fctl;
 
@@ -89,4 +90,53 @@ fn a_job_with_its_own_flink_needs_no_cluster() {
 
     assert!(check("job/Dockerfile").is_empty());
     assert_eq!(check("producer/Dockerfile"), ["warning"]);
+}
+
+#[test]
+fn a_large_block_size_means_the_cache() {
+    let help = |size: &str| {
+        first_help(
+            "KY001",
+            "flink-conf.yaml",
+            &format!("state.backend.rocksdb.block-size: {size}\n"),
+        )
+    };
+    assert!(help("1024m").contains("block.cache-size`"));
+    assert!(help("16kb").contains("block.blocksize`"));
+}
+
+#[test]
+fn only_one_container_gets_the_name_of_the_main_one() {
+    let manifest = deployment(
+        "",
+        "podTemplate: {spec: {containers: [{name: a}, {name: b}]}}",
+    );
+    assert!(first_help("KY013", "wren.yaml", &manifest).starts_with("keep one container"));
+}
+
+#[test]
+fn the_default_scheme_needs_its_plugin() {
+    let check = |options| in_compose("XF004", &with_options(options, ""), &[]);
+    assert_eq!(check("fs.default-scheme: s3a://wren"), ["warning"]);
+    assert!(check("fs.default-scheme: file:///").is_empty());
+}
+
+#[test]
+fn a_job_beside_another_cluster_does_not_count() {
+    let compose = with_options("state.checkpoints.dir: file:///wren", "");
+    let job = ("lark/Job.java", "env.enableCheckpointing(9);");
+    let other = with_options("", "");
+    let check = |own_path, other_path| {
+        severities(
+            "HA007",
+            &[GIT, (own_path, &compose), job, (other_path, &other)],
+        )
+    };
+
+    assert_eq!(check("wren/compose.yaml", "lark/compose.yaml"), ["info"]);
+    assert_eq!(
+        check("wren/compose.yaml", "finch/compose.yaml"),
+        ["warning"]
+    );
+    assert_eq!(check("compose.yaml", "lark/compose.yaml"), ["warning"]);
 }

@@ -10,7 +10,7 @@ use serde_json::Value;
 use std::process::Command;
 
 /// The help of the rule's first error or warning for these files. fctl checks the first file.
-fn help_of(rule: &str, files: &[(&str, String)], args: &[&str]) -> Option<String> {
+pub(crate) fn help_of(rule: &str, files: &[(&str, String)], args: &[&str]) -> Option<String> {
     let dir = scratch();
     for (name, text) in files {
         std::fs::write(dir.path().join(name), text).expect("a file");
@@ -302,5 +302,22 @@ fn sizes_fit_the_total_of_the_image_unless_fctl_has_an_error() {
             let is_refused = answer.split(" | ").any(|sizes| sizes == "-");
             assert_eq!(*starts, !is_refused, "Flink {release}: {options}");
         }
+    }
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn the_thin_connector_needs_the_client_of_kafka() {
+    const TABLE: &str = "'connector'='kafka', 'topic'='a', 'format'='csv', \
+        'properties.bootstrap.servers'='127.0.0.1:1', 'scan.startup.mode'='earliest-offset'";
+
+    for (release, connector) in [("1.17.2", "1.17.1"), ("2.0.2", "4.0.1-2.0")] {
+        let jars = [
+            class_path(release),
+            class_path(&format!("{release}/more")),
+            class_path_of("thin-connector", connector),
+        ];
+        let answers = ask::lines_with("Plans", &jars.join(":"), &[TABLE.to_owned()]);
+        assert_eq!(answers, ["ClassNotFoundException"], "Flink {release}");
     }
 }

@@ -15,6 +15,7 @@ mod ask;
 mod backends;
 mod catalogues;
 mod classes;
+mod clients;
 mod compare;
 mod delays;
 mod ha_damage;

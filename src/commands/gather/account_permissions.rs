@@ -56,7 +56,9 @@ pub(super) fn add_permissions(text: &FileText<'_>, configs: &mut LoadedConfigs) 
             continue;
         };
         let is_complete = target.completeness == Completeness::Complete;
-        if !may_call_api || !is_complete || OPERATOR_ACCOUNTS.contains(&account) {
+        let is_own_account = !OPERATOR_ACCOUNTS.contains(&account);
+        let has_two_accounts = account != "default" && target.started.task_managers_lack_account();
+        if !may_call_api || !is_complete || !is_own_account && !has_two_accounts {
             continue;
         }
 
@@ -65,8 +67,12 @@ pub(super) fn add_permissions(text: &FileText<'_>, configs: &mut LoadedConfigs) 
             return;
         };
         let rules = KNOWN.get(scope.clone(), || read_rules(&scope));
-        target.started.permissions =
-            Option::as_ref(&rules).and_then(|rules| rules.permissions_of(account));
+        let Some(rules) = Option::as_ref(&rules) else {
+            continue;
+        };
+        target.started.permissions = rules.permissions_of(account).filter(|_| is_own_account);
+        target.started.task_manager_permissions =
+            rules.permissions_of("default").filter(|_| has_two_accounts);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::containers::{DescribedContainer, read_text, services_of};
 use super::env_file::published_secret;
-use super::failing_build::{check_builds, is_missing_context, is_missing_file};
+use super::failing_build::{check_builds, is_missing_context, is_missing_file, other_version};
 use super::file_text::FileText;
 use super::files_around::{
     any_file_around, is_created_by_docker, is_never_created, is_script, is_used_alone, is_yaml,
@@ -15,6 +15,7 @@ use super::readers::{ServiceFile, find_built_service, find_service};
 use super::replaced_script::{add_replaced_scripts, dockerfile_program};
 use super::s3_server::missing_s3_option;
 use super::service_directories::unwritable_directories;
+use super::submitted_jobs::submission_fault;
 use crate::config::NoteKind;
 use crate::config::manifest::{
     ConfigSource, ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault,
@@ -86,6 +87,10 @@ fn is_confirmed(
         FaultKind::ClientWithoutInterval { .. } => {
             path.is_some_and(|path| !may_give_interval(file, path)) && !is_merged()
         }
+        FaultKind::ClientWithoutAddress {
+            may_have_rpc_address: true,
+            ..
+        } => path.is_some_and(|path| images_set_rest_address(path, bounds)) && !is_merged(),
         FaultKind::NothingRuns { .. } if fault.built_service.is_some() => !is_merged(),
         FaultKind::StrategyOfTaskManager { .. } => {
             path.is_some_and(|path| !has_client_with_strategy(path, bounds)) && !is_merged()
@@ -109,6 +114,15 @@ fn is_confirmed(
         | FaultKind::UnknownService { .. } => !is_merged(),
         _ => !path.is_some_and(|path| repeats_file(file, path, fault)),
     }
+}
+
+/// From Flink 1.15 on, the images have `rest.address: 0.0.0.0`. Clients then ignore `jobmanager.rpc.address`.
+fn images_set_rest_address(path: &Path, bounds: &Bounds) -> bool {
+    let services = services_of(path, bounds);
+    let versions = services
+        .iter()
+        .filter_map(|service| Some(service.version()?.0));
+    versions.min() >= Some(Version::V1_15)
 }
 
 /// True if a job, a script or a file with variables can give a client the interval of checkpoints. `path`
@@ -136,6 +150,10 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
     match &fault.kind {
         FaultKind::UncheckedEnvFile { path } => fault.kind = published_secret(file, path)?,
         FaultKind::UncheckedJobCode { service } => fault.kind = job_directory_fault(file, service)?,
+        FaultKind::UncheckedService { service } => {
+            fault.kind =
+                other_version(file, service).or_else(|| submission_fault(file, service))?;
+        }
         FaultKind::UncheckedJars => *fault = missing_jar(file, fault.place)?,
         _ => {}
     }

@@ -94,11 +94,11 @@ pub(super) fn is_compose_directory(name: &str) -> bool {
     name.starts_with("docker") || name.starts_with("compose") || COMPOSE_DIRECTORIES.contains(&name)
 }
 
-/// `Dockerfile`, `Dockerfile.dev`, `flink.Dockerfile`
+/// `Dockerfile`, `Dockerfile.dev`, `flink.Dockerfile`, `FlinkDockerfile`
 pub(super) fn is_dockerfile_name(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let is_own = name.starts_with("dockerfile") || name.starts_with("containerfile");
-    is_own || name.ends_with(".dockerfile")
+    is_own || name.ends_with("dockerfile")
 }
 
 /// True for a path among the files that Maven, Gradle and sbt put into a jar.

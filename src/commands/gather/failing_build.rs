@@ -1,15 +1,15 @@
-//! Finds services of a compose file whose image cannot be built.
+//! Finds services of a compose file whose image cannot be built, or does not fit its cluster.
 
-use super::containers::{DescribedContainer, normalized, read_text};
+use super::containers::{DescribedContainer, normalized, read_text, services_of};
 use super::copy_source::path_in_context;
 use super::directory_names::is_dockerfile_name;
-use super::files_around::is_never_created;
+use super::files_around::{is_never_created, may_be_merged};
 use super::job_code::JobCode;
 use super::python_package::other_package;
 use super::readers::find_service;
 use crate::config::manifest::{
-    ContainerFault, DerivedImage, FaultKind, ImageFault, ImageVersion, Refusal, build_failure,
-    file_name,
+    ContainerFault, DerivedImage, FaultKind, ImageFault, ImageVersion, Refusal, WorkloadFault,
+    build_failure, file_name, rpc_generation,
 };
 use crate::io::{Bounds, ConfigFile};
 use std::path::Path;
@@ -96,7 +96,7 @@ fn may_be_cured_by_volume(fault: &FaultKind, container: &DescribedContainer) -> 
         FaultKind::OldConnector {
             is_flink_2: false,
             ..
-        }
+        } | FaultKind::ThinConnector { .. }
     ) && targets.any(|target| target.contains("/flink/lib"))
 }
 
@@ -112,6 +112,32 @@ fn old_job(file: &ConfigFile, container: &DescribedContainer) -> Option<FaultKin
         && read_text(container.dockerfile.as_deref()?)?.contains(&format!("FROM {}", built.base))
         && DerivedImage::of(built).is_some_and(DerivedImage::keeps_start_script);
     is_checked.then(|| JobCode::around(file).old_job_fault(&base.image))?
+}
+
+/// Reports a TaskManager whose Flink version fits no JobManager of its compose file.
+pub(super) fn other_version(file: &ConfigFile, service: &str) -> Option<FaultKind> {
+    let known_image = |container: &DescribedContainer| {
+        let is_known = container.has_official_image
+            || container.built_image.is_some() && !container.build.as_ref()?.has_unknown_args;
+        container
+            .image
+            .clone()
+            .filter(|image| image.is_official && is_known)
+    };
+    let task_manager = find_service(file, service).filter(|c| c.starts_task_manager())?;
+    let services = services_of(&task_manager.path, &file.bounds);
+    let job_managers: Vec<_> = services.iter().filter(|c| c.starts_job_manager()).collect();
+    let [job_manager] = job_managers[..] else {
+        return None;
+    };
+
+    let (own, other) = (known_image(&task_manager)?, known_image(job_manager)?);
+    let is_sure = rpc_generation(&own) != rpc_generation(&other)
+        && !may_be_merged(&task_manager.path, &file.bounds);
+    is_sure.then_some(FaultKind::Workload(WorkloadFault::OtherVersion {
+        job_manager: other.image,
+        task_manager: own.image,
+    }))
 }
 
 /// A missing context is a fault of its own.
@@ -182,7 +208,7 @@ fn git_root(path: &Path) -> Option<&Path> {
 }
 
 /// An empty directory can be a submodule, and a build can create a missing one.
-fn has_files(directory: &Path, bounds: &Bounds) -> bool {
+pub(super) fn has_files(directory: &Path, bounds: &Bounds) -> bool {
     bounds.contain(directory)
         && directory
             .read_dir()

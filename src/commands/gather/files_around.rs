@@ -239,24 +239,38 @@ pub(super) fn is_script(path: &Path) -> bool {
         || is_dockerfile_name(&name)
 }
 
-/// True if a file has a property: one in the directory of `path`, in the one above it, or in `scripts`
-/// and `bin` below them.
+/// True if one of the [`files_around`] has a property.
 pub(super) fn any_file_around(
     path: &Path,
     bounds: &Bounds,
     is_wanted: impl Fn(&Path) -> bool,
     has_property: impl Fn(&str) -> bool,
 ) -> bool {
+    files_around(path, bounds, is_wanted).any(|(_, text)| has_property(&text))
+}
+
+/// The files with their texts in the directory of `path`, in the one above it, and in `scripts` and `bin`
+/// below them.
+pub(super) fn files_around(
+    path: &Path,
+    bounds: &Bounds,
+    is_wanted: impl Fn(&Path) -> bool,
+) -> impl Iterator<Item = (PathBuf, String)> {
     let levels = path.ancestors().skip(1).take(2);
     let levels = levels.filter(|level| bounds.contain_real_path(level));
-    let mut directories =
+    let directories =
         levels.flat_map(|level| [level.to_owned(), level.join("scripts"), level.join("bin")]);
-    directories.any(|directory| {
-        let entries = std::fs::read_dir(directory).into_iter().flatten().flatten();
-        let paths = entries.map(|entry| entry.path());
-        let mut wanted: Vec<PathBuf> = paths.filter(|path| is_wanted(path)).collect();
-        wanted.truncate(MOST_FILES);
-        let mut texts = wanted.iter().filter_map(|path| read_text(path));
-        texts.any(|text| has_property(&text))
-    })
+
+    // A link could lead to files that must not be read.
+    let paths = directories
+        .filter(|directory| bounds.contain(directory))
+        .flat_map(move |directory| {
+            let entries = std::fs::read_dir(directory).into_iter().flatten().flatten();
+            let paths = entries.map(|entry| entry.path());
+            let mut wanted: Vec<PathBuf> = paths.filter(|path| is_wanted(path)).collect();
+            wanted.sort();
+            wanted.truncate(MOST_FILES);
+            wanted
+        });
+    paths.filter_map(|path| read_text(&path).map(|text| (path, text)))
 }

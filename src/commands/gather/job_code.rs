@@ -8,7 +8,7 @@ use super::files_around::{is_script, is_yaml};
 use super::job_version::named_version;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::dockerfile;
-use crate::config::manifest::{FaultKind, contains_any, path_of_file_uri};
+use crate::config::manifest::{FaultKind, contains_any, file_name, path_of_file_uri};
 use crate::flink::version::NamedVersion;
 use crate::flink::{Version, options, removed_classes};
 use crate::io::ConfigFile;
@@ -56,7 +56,8 @@ const SETS_STORAGE: [&str; 8] = [
 /// What some job of a repository does.
 #[derive(Default)]
 pub(super) struct JobCode {
-    has_job: bool,
+    /// The files in which a job gets its environment.
+    jobs: Vec<PathBuf>,
     /// The scripts, pages and settings that name the interval of checkpoints. `None` if fctl has not read
     /// all of them.
     files_with_interval: Option<Vec<PathBuf>>,
@@ -64,6 +65,8 @@ pub(super) struct JobCode {
     sets_storage: bool,
     /// The files with the code that turns them on.
     checkpointing_jobs: Vec<PathBuf>,
+    /// The directories with a compose file that starts Flink.
+    cluster_directories: Vec<PathBuf>,
     /// True if a script, a page or a setting names the option with their directory.
     has_directory_option: bool,
     /// The places that jobs choose for their checkpoints, each with the files of these jobs. `None` stands
@@ -77,17 +80,48 @@ pub(super) struct JobCode {
 }
 
 /// Notes what jobs do about checkpoints. Reading code takes long, so this function does it only
-/// if a configuration has an interval without a directory, or a local directory without an interval.
+/// if a configuration has an interval without a directory, or a local directory or an application without an interval.
 pub(super) fn add_job_code(file: &ConfigFile, configs: &mut LoadedConfigs) {
     let code = LazyCell::new(|| JobCode::around(file));
     for loaded in configs.iter_mut().flatten() {
         let (lacks_interval, lacks_directory) = (lacks_interval(loaded), lacks_directory(loaded));
+        let application = application_of(loaded).and_then(|job| code.checkpointing_file(job));
+
         let started = &mut loaded.target.started;
-        started.has_checkpointing_job = lacks_interval && code.turns_checkpoints_on;
+        started.checkpointing_application = application;
+        started.has_checkpointing_job = lacks_interval && code.has_checkpointing_job_for(file);
         started.has_jobs_without_checkpoints =
-            lacks_interval && code.has_job && code.has_interval_only_in(|_| false);
+            lacks_interval && !code.jobs.is_empty() && code.has_interval_only_in(|_| false);
         started.has_job_with_storage = lacks_directory && code.sets_storage;
     }
+}
+
+/// How a manifest names the job of an application.
+#[derive(Clone, Copy)]
+enum ApplicationJob<'a> {
+    Class(&'a str),
+    Jar(&'a str),
+}
+
+/// The job of an application on Kubernetes, if no option decides whether it takes checkpoints.
+fn application_of(loaded: &LoadedConfig) -> Option<ApplicationJob<'_>> {
+    let is_undecided =
+        loaded.config.get(options::INTERVAL).is_none() && !loaded.settings.checkpointing.is_batch;
+    let object = loaded.target.object.as_ref().filter(|_| is_undecided)?;
+    if !object.is_deployment() {
+        let job_manager = loaded.target.started.known_job_manager()?;
+        return job_manager.job_class.as_deref().map(ApplicationJob::Class);
+    }
+
+    let class = object
+        .entry_class
+        .as_ref()
+        .map(|class| ApplicationJob::Class(&class.text));
+    class.or_else(|| {
+        Some(ApplicationJob::Jar(file_name(
+            &object.jar_uri.as_ref()?.text,
+        )))
+    })
 }
 
 fn lacks_interval(loaded: &LoadedConfig) -> bool {
@@ -128,6 +162,10 @@ impl JobCode {
         let settings = own_files(root, &project, &SETTING_EXTENSIONS);
         let has_interval = |path: &&PathBuf| {
             let text = read_text(path).unwrap_or_default();
+            if is_yaml(path) && text.contains("services:") && text.contains("taskmanager") {
+                code.cluster_directories
+                    .extend(path.parent().map(Path::to_owned));
+            }
             code.has_directory_option |= lines_with(&text, &SETS_STORAGE).next().is_some();
             lines_with(&text, &[options::INTERVAL]).next().is_some()
         };
@@ -137,6 +175,24 @@ impl JobCode {
 
         code.old_job = code.old_job.filter(|_| !has_other_cluster(&project));
         code
+    }
+
+    /// False also if each job that turns checkpoints on is outside of the file's directory, with a cluster of its own.
+    fn has_checkpointing_job_for(&self, file: &ConfigFile) -> bool {
+        let path = file
+            .bounds
+            .real_path(Path::new(&file.given))
+            .unwrap_or_default();
+        let others = self
+            .cluster_directories
+            .iter()
+            .filter(|directory| !path.starts_with(directory));
+        let mut jobs = self.checkpointing_jobs.iter();
+        let own_directory = path.parent().unwrap_or(&path);
+        jobs.any(|job| {
+            job.starts_with(own_directory)
+                || !others.clone().any(|directory| job.starts_with(directory))
+        })
     }
 
     /// True if no job can turn checkpoints on, and no file but those that `is_exempt` accepts.
@@ -156,6 +212,35 @@ impl JobCode {
         job.filter(|_| is_complete && !self.sets_storage && !self.has_directory_option)
     }
 
+    /// The name of the job's file, if it turns checkpoints on. A jar stands for all jobs in the directory
+    /// after which it is named.
+    fn checkpointing_file(&self, job: ApplicationJob<'_>) -> Option<String> {
+        let is_meant = |path: &&PathBuf| match job {
+            ApplicationJob::Class(class) => {
+                path.with_extension("").ends_with(class.replace('.', "/"))
+            }
+            ApplicationJob::Jar(jar) => module_name(path)
+                .and_then(|name| jar.strip_prefix(name))
+                .is_some_and(|rest| {
+                    rest == ".jar"
+                        || rest
+                            .trim_start_matches('-')
+                            .starts_with(|c: char| c.is_ascii_digit())
+                }),
+        };
+
+        let mut files = self.jobs.iter().filter(is_meant);
+        let name = files
+            .clone()
+            .next()?
+            .file_name()?
+            .to_string_lossy()
+            .into_owned();
+        files
+            .all(|file| self.checkpointing_jobs.contains(file))
+            .then_some(name)
+    }
+
     /// The fault of a JobManager with an image of Flink 2.
     pub(super) fn old_job_fault(&self, image: &str) -> Option<FaultKind> {
         let (job_file, class) = self.old_job.clone()?;
@@ -169,7 +254,9 @@ impl JobCode {
 
     fn add_file(&mut self, path: &Path) {
         let text = without_block_comments(&read_text(path).unwrap_or_default());
-        self.has_job |= lines_with(&text, &STARTS_JOB).next().is_some();
+        if lines_with(&text, &STARTS_JOB).next().is_some() {
+            self.jobs.push(path.to_owned());
+        }
         if lines_with(&text, &TURNS_ON).next().is_some() {
             self.turns_checkpoints_on = true;
             self.checkpointing_jobs.push(path.to_owned());
@@ -193,6 +280,12 @@ impl JobCode {
             self.old_job = class.map(|class| (name.into_owned(), class));
         }
     }
+}
+
+/// `orders` for `orders/src/main/java/Job.java`.
+fn module_name(job: &Path) -> Option<&str> {
+    let sources = job.ancestors().find(|level| level.ends_with("src/main"))?;
+    sources.ancestors().nth(2)?.file_name()?.to_str()
 }
 
 fn is_build_file(path: &Path) -> bool {

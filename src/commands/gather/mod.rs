@@ -63,6 +63,7 @@ mod shadowed_file;
 pub(crate) mod start_points;
 pub(crate) mod storage;
 mod storage_options;
+mod submitted_jobs;
 mod unknown_host;
 mod unused_file;
 mod values_file;

@@ -28,7 +28,7 @@ impl<'a> LocalDirectory<'a> {
 }
 
 /// The deepest of the volumes that contain a directory.
-fn volume_at<'a>(volumes: &'a [GivenFile], path: &str) -> Option<&'a GivenFile> {
+pub(super) fn volume_at<'a>(volumes: &'a [GivenFile], path: &str) -> Option<&'a GivenFile> {
     let containing = volumes.iter().filter(|volume| {
         let rest = path.strip_prefix(&volume.target);
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))

@@ -1,7 +1,7 @@
 //! Removes the faults of Kubernetes manifests that scripts, Dockerfiles and other manifests of the
 //! project refute.
 
-use super::containers::read_text;
+use super::containers::{normalized, read_text};
 use super::directory_names::is_dockerfile_name;
 use super::file_text::FileText;
 use super::files_around::{has_word, is_script, is_yaml};
@@ -9,7 +9,7 @@ use super::job_code::JobCode;
 use super::kustomize;
 use super::project_files::ProjectFiles;
 use super::project_image::base_image;
-use crate::config::dockerfile;
+use crate::config::dockerfile::{self, BuiltImage};
 use crate::config::manifest::{
     ContainerFault, DerivedImage, FaultKind, Manifest, ServiceFault, WorkloadFault,
     absent_plugins_of_base, contains_any, file_name,
@@ -17,7 +17,7 @@ use crate::config::manifest::{
 use crate::io::{Bounds, ConfigFile};
 use std::cell::LazyCell;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 /// With more text than this in its manifests and scripts, a project counts as unknown.
 const MOST_BYTES: usize = 20_000_000;
@@ -30,16 +30,8 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         file_name(&text.name).contains("patch") && !text.name.contains("dispatch")
             || kustomize::is_patch(text)
     });
-    let project = LazyCell::new(|| {
-        let path = bounds.real_path(text.path.as_deref()?)?;
-        let directory = project_directory(&path, bounds)?;
-        // If only a part of a repository is searched, the rest can have what is missing here.
-        let is_whole = directory.join(".git").exists()
-            || !directory
-                .ancestors()
-                .any(|level| level.join(".git").exists());
-        Project::cached(Some(directory).filter(|_| is_whole)?)
-    });
+    let project =
+        LazyCell::new(|| Project::around(&bounds.real_path(text.path.as_deref()?)?, bounds));
 
     let is_true = |fault: &ContainerFault| match &fault.kind {
         FaultKind::Workload(fault) if !fault.rests_on_missing() => true,
@@ -54,7 +46,10 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
             .is_some_and(|project| !project.may_use_config_map(name)),
         FaultKind::Workload(WorkloadFault::SmallLimitOfOwnImage { image, .. }) => project
             .as_ref()
-            .is_some_and(|project| project.keeps_sizes(image)),
+            .is_some_and(|project| project.builds(image, |built| built.keeps_configuration())),
+        FaultKind::Workload(WorkloadFault::NoCommandInOwnImage { image }) => project
+            .as_ref()
+            .is_some_and(|project| project.builds(image, |built| built.has_no_command())),
         FaultKind::Service(ServiceFault::NoServiceAtAll { called }) => project
             .as_ref()
             .is_some_and(|project| !project.may_create_service(called)),
@@ -85,6 +80,50 @@ fn resolve_project_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
     Some(())
 }
 
+/// What the project builds under the name `image`. `None` if its Dockerfile is not known, or if arguments of
+/// the build can change the image.
+pub(super) fn own_image(manifest: &Path, image: &str, bounds: &Bounds) -> Option<BuiltImage> {
+    let project = Project::around(manifest, bounds)?;
+    let name = image.trim_end_matches(":latest");
+    let has_name = |word: &str| word.trim_end_matches(":latest") == name;
+    let mut builds = project.build_lines().iter();
+
+    let wanted = if let Some((script, line)) = builds
+        .clone()
+        .find(|(_, line)| line.split_whitespace().any(has_name))
+    {
+        let mut words = line
+            .split_whitespace()
+            .skip_while(|word| *word != "build")
+            .skip(1);
+        let context = words.find(|word| !word.starts_with('-') && !has_name(word))?;
+        let is_plain = !contains_any(line, &["--target", "--file", " -f", "cd ", "$"]);
+        is_plain.then(|| normalized(&script.with_file_name(context).join("Dockerfile")))?
+    } else {
+        // An image without a registry is built on this machine, unless the Dockerfile is for another name.
+        let builds_other = builds.any(|(script, _)| {
+            script
+                .parent()
+                .is_some_and(|parent| manifest.starts_with(parent))
+        });
+        (!image.contains('/') && !builds_other).then(|| manifest.with_file_name("Dockerfile"))?
+    };
+
+    let (_, text) = project.files.iter().find(|(path, _)| *path == wanted)?;
+    dockerfile::read(text, None, &[]).filter(|_| !text.contains("ARG "))
+}
+
+/// True if a kustomization of the project can replace the image of a FlinkDeployment.
+pub(super) fn may_replace_image(manifest: &Path, bounds: &Bounds) -> bool {
+    Project::around(manifest, bounds).is_some_and(|project| {
+        let mut kustomizations = project
+            .files
+            .iter()
+            .filter(|(path, _)| path.file_stem().is_some_and(|name| name == "kustomization"));
+        kustomizations.any(|(_, text)| text.contains("images:") && text.contains("configurations:"))
+    })
+}
+
 /// The Git repository of a file or directory, or else the directory that is searched.
 pub(super) fn project_directory<'a>(real_path: &'a Path, bounds: &Bounds) -> Option<&'a Path> {
     let levels = || {
@@ -98,9 +137,21 @@ pub(super) fn project_directory<'a>(real_path: &'a Path, bounds: &Bounds) -> Opt
 /// The files of a project that can create objects or images.
 struct Project {
     files: Vec<(PathBuf, String)>,
+    build_lines: OnceLock<Vec<(PathBuf, String)>>,
+    flink_images: OnceLock<Vec<BuiltImage>>,
 }
 
 impl Project {
+    /// `None` if only a part of a repository is searched: the rest can have what is missing here.
+    fn around(real_path: &Path, bounds: &Bounds) -> Option<Arc<Self>> {
+        let directory = project_directory(real_path, bounds)?;
+        let is_whole = directory.join(".git").exists()
+            || !directory
+                .ancestors()
+                .any(|level| level.join(".git").exists());
+        Self::cached(Some(directory).filter(|_| is_whole)?)
+    }
+
     /// Only the last project is remembered: a search finishes one before it begins the next.
     fn cached(directory: &Path) -> Option<Arc<Self>> {
         static LAST: Mutex<Option<(PathBuf, Option<Arc<Project>>)>> = Mutex::new(None);
@@ -131,7 +182,11 @@ impl Project {
             room = room.checked_sub(text.len())?;
             files.push((path, text));
         }
-        Some(Self { files })
+        Some(Self {
+            files,
+            build_lines: OnceLock::new(),
+            flink_images: OnceLock::new(),
+        })
     }
 
     fn texts(&self) -> impl Iterator<Item = &str> {
@@ -201,25 +256,48 @@ impl Project {
         })
     }
 
-    /// True if the project builds the image, and each of its images of Flink keeps the options of the
-    /// Flink project's.
-    fn keeps_sizes(&self, image: &str) -> bool {
+    /// True if the project builds the image, and each of its images of Flink is based on the Flink
+    /// project's and has a property.
+    fn builds(&self, image: &str, has_property: fn(DerivedImage<'_>) -> bool) -> bool {
+        let images = self.flink_images();
+        let fits = |built| DerivedImage::of(built).is_some_and(has_property);
+        self.has_build_of(image) && !images.is_empty() && images.iter().all(fits)
+    }
+
+    /// True if a command or a compose file builds an image with this name.
+    fn has_build_of(&self, image: &str) -> bool {
         let name = file_name(image).split(':').next().unwrap_or(image);
-        let is_built = self.texts().any(|text| {
+        self.texts().any(|text| {
             let mut lines = text.lines();
             lines.any(|line| line.contains("build") && line.contains(name))
                 || text.contains("build") && !text.contains("apiVersion") && text.contains(image)
-        });
+        })
+    }
 
-        let dockerfiles = self.files.iter().filter(|(path, text)| {
-            is_dockerfile_name(file_name(&path.to_string_lossy())) && text.contains("flink")
-        });
-        let images: Vec<_> = dockerfiles
-            .filter_map(|(_, text)| dockerfile::read(text, None, &[]))
-            .filter(|built| built.base.contains("flink") || built.distribution.is_some())
-            .collect();
-        let keeps_options =
-            |built| DerivedImage::of(built).is_some_and(DerivedImage::keeps_configuration);
-        is_built && !images.is_empty() && images.iter().all(keeps_options)
+    /// The lines with `docker build`, each with its file. Behind a `cd`, their directory is not known.
+    fn build_lines(&self) -> &[(PathBuf, String)] {
+        self.build_lines.get_or_init(|| {
+            let lines = self.files.iter().flat_map(|(path, text)| {
+                let lines = text
+                    .lines()
+                    .take_while(|line| !line.trim_start().starts_with("cd "));
+                lines
+                    .filter(|line| line.contains("docker build "))
+                    .map(|line| (path.clone(), line.to_owned()))
+            });
+            lines.collect()
+        })
+    }
+
+    fn flink_images(&self) -> &[BuiltImage] {
+        self.flink_images.get_or_init(|| {
+            let dockerfiles = self.files.iter().filter(|(path, text)| {
+                is_dockerfile_name(file_name(&path.to_string_lossy())) && text.contains("flink")
+            });
+            dockerfiles
+                .filter_map(|(_, text)| dockerfile::read(text, None, &[]))
+                .filter(|built| built.base.contains("flink") || built.distribution.is_some())
+                .collect()
+        })
     }
 }

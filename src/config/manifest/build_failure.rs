@@ -3,6 +3,7 @@
 
 use super::called_script::file_name;
 use super::container_fault::{FaultKind, ImageFault};
+use super::derived_image::DerivedImage;
 use super::image::{ImageVersion, minor_release};
 use super::plugin_jar::{absent_copied_jar, exceeded_release};
 use super::process::ImageMaker;
@@ -21,6 +22,7 @@ pub fn build_failure(image: &BuiltImage) -> Option<FaultKind> {
         .map(FaultKind::from)
         .or_else(|| absent_jar(image, &base))
         .or_else(|| old_connector(image, &base))
+        .or_else(|| thin_connector(image))
 }
 
 fn official_version(image: &str) -> Option<ImageVersion> {
@@ -164,6 +166,48 @@ fn old_connector(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
         jar: (*jar).to_owned(),
         image: base.image.clone(),
         is_flink_2,
+    })
+}
+
+/// Reports `flink-connector-kafka` in `lib`, if nothing can put the client of Kafka beside it.
+fn thin_connector(image: &BuiltImage) -> Option<FaultKind> {
+    /// Parts of commands that can bring the client, or jars whose names they do not show.
+    const CLIENT_WORDS: [&str; 12] = [
+        " -i ",
+        "--input-file",
+        "read ",
+        "*.jar",
+        "cdc",
+        "classpath",
+        "gradle",
+        "kafka-clients",
+        "mvn ",
+        "sql-connector-kafka",
+        "tar ",
+        "xargs",
+    ];
+    const LIB_WORDS: [&str; 3] = ["/flink/lib", " lib", " ./lib"];
+
+    let derived = DerivedImage::of(image)
+        .filter(|derived| derived.shows_changes() && !derived.mentions(&CLIENT_WORDS))?;
+    let mut copies = image.copies.iter().chain(&image.stage_copies);
+    if copies.any(|copy| {
+        copy.target.contains(LIB_WORDS[0])
+            && !file_name(&copy.source).starts_with("flink-connector-")
+    }) {
+        return None;
+    }
+
+    let mut for_lib = derived
+        .texts()
+        .filter(|text| contains_any(text, &LIB_WORDS) && !text.starts_with("rm "));
+    for_lib.find_map(|text| {
+        let mut names = text.split([' ', '"', '\'']).map(file_name);
+        let jar = names
+            .find(|name| name.starts_with("flink-connector-kafka") && name.ends_with(".jar"))?;
+        Some(FaultKind::ThinConnector {
+            jar: jar.to_owned(),
+        })
     })
 }
 

@@ -3,11 +3,14 @@
 use super::called_script::{commands_of, file_name};
 use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_fault::{ContainerFault, FaultKind};
-use super::flink_container::FlinkContainer;
+use super::flink_container::{ContainerVariable, FlinkContainer};
 use super::image::minor_release;
+use super::names::PROPERTIES;
+use super::submission::{JobClient, SubmitCommand, simple_commands};
 use super::template::contains_any;
 
-const SQL_CLIENT: &str = "sql-client.sh";
+const RPC_VARIABLE: &str = "JOB_MANAGER_RPC_ADDRESS";
+const SQL_SCRIPTS: [&str; 2] = ["sql-client.sh", "sql-gateway.sh"];
 
 /// Arguments with which a client names a cluster or a gateway, or gets options.
 const TARGET_ARGUMENTS: [&str; 8] = [
@@ -31,51 +34,73 @@ pub(super) fn clients_without_address(all: &[ConfiguredContainer<'_>]) -> Vec<Co
     };
 
     let containers = all.iter().map(|configured| configured.container);
-    let clients = containers.filter(|c| has_only_default_options(c) && runs_plain_client(c));
-    let faults = clients.map(|client| {
-        let service = job_manager.container.name.clone();
-        let mut words = client.entrypoint.iter().chain(&client.arguments);
-        let is_for_sql = words.any(|word| word.text.contains(SQL_CLIENT));
-        let kind = FaultKind::ClientWithoutAddress {
-            service,
-            is_for_sql,
-        };
-        client.official_fault(kind, client.start_place())
-    });
+    let faults = containers
+        .filter(|c| lacks_rest_address(c))
+        .filter_map(|container| {
+            let mut names = container
+                .variables
+                .iter()
+                .map(|variable| variable.name.as_str());
+            let kind = FaultKind::ClientWithoutAddress {
+                service: job_manager.container.name.clone(),
+                client: plain_client(container)?,
+                may_have_rpc_address: names.any(|name| [PROPERTIES, RPC_VARIABLE].contains(&name)),
+            };
+            Some(container.official_fault(kind, container.start_place()))
+        });
     faults.collect()
 }
 
-fn has_only_default_options(container: &FlinkContainer) -> bool {
-    let mut names = container.variables.iter().map(|variable| &variable.name);
-    let can_set_option =
-        |name: &String| name.starts_with("FLINK_") || name.starts_with("JOB_MANAGER");
+fn lacks_rest_address(container: &FlinkContainer) -> bool {
+    let can_set_it = |variable: &ContainerVariable| match variable.name.as_str() {
+        PROPERTIES => variable.value.is_empty() || variable.value.lines().any(can_name_cluster),
+        name => {
+            name.starts_with("FLINK_") || name.starts_with("JOB_MANAGER") && name != RPC_VARIABLE
+        }
+    };
 
     container.is_service()
         && container.may_be_official()
         && container.networks.has_own_localhost
         && !container.has_other_config
         && !container.has_unseen_variables
-        && !names.any(can_set_option)
+        && !container.variables.iter().any(can_set_it)
 }
 
-/// True if the command has `flink run` or `sql-client.sh`, and nothing that can give it an address.
-fn runs_plain_client(container: &FlinkContainer) -> bool {
-    let words = command_words(container);
-    let is_sql_client = |word: &&str| file_name(word) == SQL_CLIENT;
-    let can_give_address = |word: &&str| {
-        let is_other_script = word.contains(".sh") && !is_sql_client(word);
-        let name = word.split('=').next().unwrap_or(word);
-        let names_target = TARGET_ARGUMENTS.contains(&name) || word.starts_with("-m");
-        is_other_script || names_target || contains_any(word, &CONFIGURING_TEXTS)
-    };
-    // `echo "Start sql-client.sh"` is only a hint.
-    let waits_for_user = words
-        .iter()
-        .any(|w| ["echo", "infinity", "tail"].contains(w));
+/// `line` is one of `FLINK_PROPERTIES`.
+fn can_name_cluster(line: &str) -> bool {
+    let line = line.replace("endpoint.rest.address", "");
+    line.trim_start().starts_with('$')
+        || contains_any(
+            &line,
+            &["execution.target", "high-availability", "rest.address"],
+        )
+}
 
-    (words.iter().any(is_sql_client) || words.windows(2).any(is_flink_run))
-        && !words.iter().any(can_give_address)
-        && !waits_for_user
+/// The client that a command starts, if nothing in the command can give it an address.
+fn plain_client(container: &FlinkContainer) -> Option<JobClient> {
+    let words = container.entrypoint.iter().chain(&container.arguments);
+    let command: Vec<String> = words.map(|word| word.text.clone()).collect();
+    let client = SubmitCommand::in_command(&command).first()?.client;
+
+    let only_prints = |words: &Vec<String>| {
+        words.first().is_some_and(|word| word == "echo") && !words.concat().contains('>')
+    };
+    let commands = simple_commands(&command).into_iter();
+    let mut words = commands
+        .filter(|words| !only_prints(words) && *words != ["set", "-e"])
+        .flatten();
+    (client != JobClient::Application && !words.any(|word| can_give_address(&word)))
+        .then_some(client)
+}
+
+fn can_give_address(word: &str) -> bool {
+    let is_other_script = word.contains(".sh") && !SQL_SCRIPTS.contains(&file_name(word));
+    let name = word.split('=').next().unwrap_or(word);
+    let names_target = TARGET_ARGUMENTS.contains(&name) || word.starts_with("-m");
+
+    !word.starts_with("-Dsql-gateway.")
+        && (is_other_script || names_target || contains_any(word, &CONFIGURING_TEXTS))
 }
 
 /// Reports `flink run -m jobmanager:6123`. The client needs the port of the REST API.

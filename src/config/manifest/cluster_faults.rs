@@ -83,7 +83,7 @@ pub(super) fn other_version(pod: &Pod, network: &VisibleNetwork<'_>) -> Option<C
 
 /// Flink 1.18 replaced Akka by Pekko, and Flink 2 changed the messages between the processes. A
 /// TaskManager does not register across these steps. One of 1.20 registers at a JobManager of 1.19.
-fn rpc_generation(image: &ImageVersion) -> u8 {
+pub fn rpc_generation(image: &ImageVersion) -> u8 {
     match minor_release(&image.release) {
         Some(release) if release < (1, 18) => 0,
         Some((1, _)) => 1,

@@ -2,6 +2,7 @@
 
 use super::probe::ClosedPort;
 use super::secret_variable::SecretVariable;
+use super::submission::JobClient;
 use super::workload_fault::WorkloadFault;
 use crate::config::source::Span;
 
@@ -93,8 +94,22 @@ pub enum FaultKind {
         image: String,
         is_flink_2: bool,
     },
+    /// The Dockerfile puts this connector into `lib`, without the client of Kafka.
+    ThinConnector { jar: String },
     /// A service runs a client of Flink that has no address. `service` is the JobManager.
-    ClientWithoutAddress { service: String, is_for_sql: bool },
+    ClientWithoutAddress {
+        service: String,
+        client: JobClient,
+        /// True if a variable can set `jobmanager.rpc.address`, which is enough up to Flink 1.14.
+        may_have_rpc_address: bool,
+    },
+    /// A service has an image of Flink. `resolve_service_fault` replaces this by the fault of its Flink version,
+    /// or of a job that is submitted in its container.
+    UncheckedService { service: String },
+    /// The file `script` submits a job for PyFlink in a container that has no program `python`.
+    NoPython { script: String },
+    /// The file `script` submits a job from a volume, and the host has no file at `source`.
+    MissingJobFile { script: String, source: String },
     /// A client of Flink sends its requests to the JobManager's port for RPC.
     ClientAtRpcPort,
     /// A command of the container writes into `flink-conf.yaml`, and its image has Flink 2.

@@ -10,7 +10,8 @@ use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_directories::unshared_directory;
 use super::container_fault::{ContainerFault, FaultKind, ImageFault};
 use super::container_start::{
-    command_for_root, hidden_jars, missing_program, old_file_in_command, start_fault,
+    command_for_root, hidden_jars, missing_program, old_file_in_command, own_image_without_command,
+    start_fault,
 };
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
 use super::flink_container::{FlinkContainer, FlinkContainers};
@@ -124,6 +125,10 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     faults.extend(containers.all.iter().find_map(unchecked_jars));
     faults.extend(old_files_in_images(containers));
     faults.extend(all.iter().find_map(unchecked_jobs));
+
+    // The first fault names the configuration, and the caller removes most of these.
+    faults.extend(containers.all.iter().filter_map(unchecked_service));
+    faults.extend(containers.all.iter().filter_map(own_image_without_command));
     faults
 }
 
@@ -206,6 +211,16 @@ fn unchecked_job_code(all: &[ConfiguredContainer<'_>]) -> Option<ContainerFault>
 fn unchecked_jars(container: &FlinkContainer) -> Option<ContainerFault> {
     (container.is_service() && container.is_of_flink())
         .then(|| ContainerFault::new(FaultKind::UncheckedJars, container.image.span))
+}
+
+/// A service of Flink. The caller reads its Dockerfile and the scripts around the compose file.
+fn unchecked_service(container: &FlinkContainer) -> Option<ContainerFault> {
+    let service = container.name.clone();
+    let fault = ContainerFault::new(
+        FaultKind::UncheckedService { service },
+        container.start_place(),
+    );
+    (container.is_service() && container.is_of_flink()).then_some(fault)
 }
 
 /// A JobManager whose image has no version. CF013 reports the same cause for a mounted file.

@@ -9,6 +9,7 @@ use super::placed_text::PlacedText;
 use super::process::ImageMaker;
 use super::template::contains_any;
 use super::unwritable_directory::is_host_directory;
+use super::workload_fault::WorkloadFault;
 use crate::config::dockerfile::writes_old_file;
 use std::collections::HashSet;
 
@@ -72,6 +73,21 @@ pub(super) fn start_fault(
             .or_else(|| skipped_variable(container).filter(|_| !container.is_built))
     };
     Some(container.official_fault(kind?, container.start_place()))
+}
+
+/// A pod without a command. The caller checks whether the Dockerfile of its image has one.
+pub(super) fn own_image_without_command(container: &FlinkContainer) -> Option<ContainerFault> {
+    // In a FlinkDeployment, and in a Pod that is a template, Flink adds the command.
+    let gets_command =
+        ["FlinkDeployment", "Pod"].contains(&container.object.as_ref()?.kind.as_str());
+    let has_command =
+        gets_command || !container.entrypoint.is_empty() || !container.arguments.is_empty();
+
+    let fault = WorkloadFault::NoCommandInOwnImage {
+        image: container.image.text.clone(),
+    };
+    (container.image_maker == ImageMaker::Other && !has_command)
+        .then(|| ContainerFault::of_workload(fault, container.start_place()))
 }
 
 /// Without a command, the images print how they are used.

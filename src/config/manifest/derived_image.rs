@@ -143,25 +143,74 @@ impl<'a> DerivedImage<'a> {
         self.shows_changes() && !others.any(|text| contains_any(&text, &JAR_WORDS))
     }
 
+    /// True if the image has no program `python`. The package `python3` of Debian and Ubuntu has none.
+    pub fn lacks_python(self) -> bool {
+        const PYTHON_WORDS: [&str; 11] = [
+            "/bin",
+            "/usr/",
+            "alternatives",
+            "conda",
+            "env ",
+            "executable",
+            "ln ",
+            "make",
+            "path=",
+            "uv ",
+            "xargs",
+        ];
+
+        let is_other_package = |word: &str| {
+            word == "python" || word.starts_with("python-") || word.starts_with("python2")
+        };
+        let may_add_it = |text: String| {
+            let is_for_apt = text.contains("apt") && text.contains(" install ");
+            text.split(' ').any(is_other_package)
+                || !is_for_apt
+                    && !text.contains("java")
+                    && contains_any(&text.replace("pythonpath=", ""), &PYTHON_WORDS)
+        };
+        self.shows_changes() && !self.texts().any(may_add_it)
+    }
+
+    /// True if the Dockerfile can add a jar at this path.
+    pub fn may_add_jar(self, path: &str) -> bool {
+        const ADDING_WORDS: [&str; 9] = [
+            "cp ", "gradle", "ln ", "make", "mv ", "mvn", "sbt", "tar ", "zip",
+        ];
+
+        let may_bring_it = |copy: &GivenFile| {
+            let is_one_jar = copy.source.ends_with(".jar") && !copy.source.contains(['*', '?']);
+            !is_one_jar && path.starts_with(copy.target.trim_end_matches(['/', '.']))
+        };
+        let mut copies = self.image.copies.iter().chain(&self.image.stage_copies);
+        self.may_create(path)
+            || copies.any(may_bring_it)
+            || self
+                .image
+                .steps
+                .iter()
+                .any(|step| contains_any(step, &ADDING_WORDS))
+    }
+
     /// True if the image can have a directory at this path. A new volume there gets its owner.
     pub fn may_create(self, path: &str) -> bool {
         !self.shows_changes() || self.mentions(&[&file_name(path).to_lowercase()])
     }
 
     /// False if a script, an archive or a copied directory can change Flink's files.
-    fn shows_changes(self) -> bool {
+    pub(super) fn shows_changes(self) -> bool {
         let mut copies = self.image.copies.iter().chain(&self.image.stage_copies);
         self.keeps_start_script()
             && !self.image.steps.iter().any(|step| hides_changes(step))
             && !copies.any(may_replace_directories)
     }
 
-    fn mentions(self, words: &[&str]) -> bool {
+    pub(super) fn mentions(self, words: &[&str]) -> bool {
         self.texts().any(|text| contains_any(&text, words))
     }
 
     /// Each step and each copy, in lower case.
-    fn texts(self) -> impl Iterator<Item = String> + use<'a> {
+    pub(super) fn texts(self) -> impl Iterator<Item = String> + use<'a> {
         let copies = self.image.copies.iter().chain(&self.image.stage_copies);
         let copies = copies.map(|file| format!("cp {} {}", file.source, file.target));
         let steps = self.image.steps.iter().cloned();

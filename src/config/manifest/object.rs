@@ -4,8 +4,9 @@ use super::container_fault::removed_api;
 use super::fields::{UnknownField, find_field, unknown_fields};
 use super::image::ImageVersion;
 use super::placed_text::PlacedText;
+use super::process::ImageMaker;
 use super::spec_options::{SpecOption, spec_options};
-use super::workload::{has_one_host, is_on_desktop};
+use super::workload::{has_one_host, image_maker, is_on_desktop};
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use std::collections::{BTreeMap, HashMap};
@@ -68,6 +69,8 @@ pub struct Object {
     pub has_job: bool,
     /// `spec.job.jarURI`.
     pub jar_uri: Option<PlacedText>,
+    /// `spec.job.entryClass`.
+    pub entry_class: Option<PlacedText>,
     /// True if `entryClass` or `args` start a Python job. Flink then does not open the jar.
     pub starts_python: bool,
     /// `spec.deploymentName` of a FlinkSessionJob.
@@ -191,6 +194,7 @@ impl Object {
             containers_without_image: spec.map_or_else(Vec::new, containers_without_image),
             has_job: spec.is_some_and(has_job),
             jar_uri: text("job.jarURI"),
+            entry_class: text("job.entryClass"),
             starts_python: spec.is_some_and(starts_python),
             deployment_name: text("deploymentName"),
             cluster: None,
@@ -252,6 +256,17 @@ impl Object {
     /// The Flink version in the name of `spec.image`.
     pub fn image_version(&self) -> Option<ImageVersion> {
         ImageVersion::of(&self.image.as_ref()?.text)
+    }
+
+    /// True if the Flink project publishes `spec.image`.
+    pub fn has_official_image(&self) -> bool {
+        let mut images = self.image.iter().map(|image| &image.text);
+        images.any(|image| !image.contains('$') && image_maker(image) == Some(ImageMaker::Flink))
+    }
+
+    /// True if the JobManager mounts any volume.
+    pub fn has_volumes(&self) -> bool {
+        !self.mounts.is_empty()
     }
 
     /// True if the operator writes a field of the object over this option.

@@ -6,6 +6,7 @@ use super::memory_limit::MemoryLimit;
 use super::object::Object;
 use super::permissions::Permission;
 use super::process::FlinkProcess;
+use crate::config::dockerfile::BuiltImage;
 use crate::config::source::Span;
 use std::sync::Arc;
 
@@ -48,11 +49,18 @@ pub struct StartedProcesses {
     /// True if the files around a FlinkDeployment install an operator before 1.7. Only looked up for Flink
     /// versions that later operators refuse.
     pub has_old_operator: bool,
+    /// True if kustomize can replace the image of a FlinkDeployment.
+    pub may_get_other_image: bool,
+    /// The image of a FlinkDeployment, if the project shows its Dockerfile.
+    pub own_image: Option<Box<BuiltImage>>,
     /// `None` unless the operator that the project installs takes only texts as options.
     pub operator_that_needs_quotes: Option<OldOperator>,
     /// True if the code of a job in the same repository turns checkpoints on. Only looked up for containers
     /// that have a local directory for them, and no interval.
     pub has_checkpointing_job: bool,
+    /// The name of the file with the job of an application on Kubernetes, if its code turns checkpoints on.
+    /// Only looked up if no option does that.
+    pub checkpointing_application: Option<String>,
     /// True if the repository has the code of jobs, and none of them turns checkpoints on. Looked up for the
     /// same containers.
     pub has_jobs_without_checkpoints: bool,
@@ -61,6 +69,8 @@ pub struct StartedProcesses {
     pub has_job_with_storage: bool,
     /// What the service account of the JobManager may do. `None` if the files do not show it.
     pub permissions: Option<Vec<Permission>>,
+    /// What the account `default` may do, if the JobManager has another one and a TaskManager has none.
+    pub task_manager_permissions: Option<Vec<Permission>>,
     /// The limits of JobManager and TaskManager in the values of a chart.
     pub chart_limits: [Option<MemoryLimit>; 2],
     /// For the values or a ConfigMap of a chart: each path at which its pods can have a volume. `None` if that is
@@ -99,6 +109,17 @@ impl StartedProcesses {
             return Some(&object.service_account.as_ref()?.text);
         }
         self.known_job_manager()?.service_account.as_deref()
+    }
+
+    /// True if there are TaskManagers, and none of their pods names a service account.
+    pub fn task_managers_lack_account(&self) -> bool {
+        let mut task_managers = self
+            .processes
+            .iter()
+            .filter(|p| !p.is_job_manager())
+            .peekable();
+        task_managers.peek().is_some()
+            && task_managers.all(|process| process.service_account.is_none())
     }
 
     /// True if a compose file starts other processes with the configuration, but not this one.

@@ -57,7 +57,10 @@ pub(super) fn read_object<'a>(kind: &str, object: Part<'a>) -> Vec<(&'a str, Fli
         })
         .collect();
 
-    let account = spec.get("serviceAccountName").and_then(Part::text);
+    let account = spec
+        .get("serviceAccountName")
+        .or_else(|| spec.get("serviceAccount"))
+        .and_then(Part::text);
     let is_only_process = processes.len() == 1;
     for (_, process) in &mut processes {
         process.replicas.clone_from(&replicas);

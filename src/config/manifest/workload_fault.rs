@@ -34,6 +34,8 @@ pub enum WorkloadFault {
     /// `ENABLE_BUILT_IN_PLUGINS` has this value, and the name of the image has no Flink version. The caller
     /// compares the jars with the base of the project's Dockerfiles.
     PluginsOfOwnImage { jars: String },
+    /// The container has no command. The caller checks whether the project builds `image` without one.
+    NoCommandInOwnImage { image: String },
     /// The memory limit is below the size in Flink's image. The caller checks whether the project
     /// builds `image` from that one.
     SmallLimitOfOwnImage {

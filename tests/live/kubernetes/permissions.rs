@@ -61,3 +61,31 @@ fn every_permission_for_high_availability_is_needed() {
         }
     }
 }
+
+#[test]
+#[ignore = "needs a Kubernetes API server and Flink: tests/run kubernetes"]
+fn every_task_manager_needs_a_role_too() {
+    for release in ["1.12.5", "2.3.0"] {
+        let api = ApiServer::start();
+        let mut cluster = start_without(&api, release, "delete");
+        wait("a TaskManager", LIMIT, || {
+            has_task_manager(&cluster).then_some(())
+        });
+
+        cluster.setup.env = vec![("KUBECONFIG", api.account("no-role", &[]).kubeconfig)];
+        cluster.start_worker();
+        wait("a refusal in the log", LIMIT, || {
+            cluster.workers[1]
+                .log()
+                .to_lowercase()
+                .contains("forbidden")
+                .then_some(())
+        });
+
+        std::thread::sleep(Duration::from_secs(20));
+        assert!(
+            has_task_manager(&cluster),
+            "{release}: only the first one registers"
+        );
+    }
+}

@@ -1,0 +1,159 @@
+//! Commands that submit jobs: in the command of a container, or behind `docker exec` in a script.
+
+use super::called_script::{commands_of, file_name, is_shell, split_line};
+
+/// Words that can stand in front of a program.
+const PREFIXES: [&str; 12] = [
+    "!",
+    "/docker-entrypoint.sh",
+    "do",
+    "else",
+    "env",
+    "exec",
+    "if",
+    "nohup",
+    "then",
+    "time",
+    "until",
+    "while",
+];
+
+/// Programs that take one argument, and run the rest.
+const WRAPPERS: [&str; 2] = ["gosu", "timeout"];
+
+/// The program that submits a job.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum JobClient {
+    /// `flink run`
+    Run,
+    Sql,
+    Gateway,
+    /// A JobManager that starts its job itself: `standalone-job`.
+    Application,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SubmitCommand {
+    pub client: JobClient,
+    pub arguments: Vec<String>,
+}
+
+impl SubmitCommand {
+    /// `command` has the words of a container's `entrypoint` and `command`.
+    pub fn in_command(command: &[String]) -> Vec<Self> {
+        let commands = simple_commands(command);
+        commands
+            .iter()
+            .filter_map(|words| Self::of(words))
+            .collect()
+    }
+
+    /// What a script submits in the container in which it runs.
+    pub fn in_script(script: &str) -> Vec<Self> {
+        Self::in_command(&["sh", "-c", script].map(str::to_owned))
+    }
+
+    /// What a script or a page runs in one of these containers, with `docker exec` or `docker compose exec`.
+    pub fn behind_exec(script: &str, containers: &[String]) -> Vec<Self> {
+        let lines = commands_of(script).filter(|line| line.contains("docker"));
+
+        let mut submissions = Vec::new();
+        for words in lines.flat_map(split_commands) {
+            let behind_exec = words.into_iter().skip_while(|word| word != "exec").skip(1);
+            let command: Vec<String> = behind_exec
+                .skip_while(|word| word.starts_with('-'))
+                .collect();
+            if let Some((container, command)) = command.split_first()
+                && containers.contains(container)
+            {
+                submissions.extend(Self::in_command(command));
+            }
+        }
+        submissions
+    }
+
+    fn of(words: &[String]) -> Option<Self> {
+        let (program, arguments) = without_prefixes(words).split_first()?;
+        let client = match file_name(program) {
+            "flink" if arguments.first()? == "run" => JobClient::Run,
+            "sql-client.sh" => JobClient::Sql,
+            "sql-gateway.sh" => JobClient::Gateway,
+            "standalone-job" | "standalone-job.sh" => JobClient::Application,
+            _ => return None,
+        };
+        Some(Self {
+            client,
+            arguments: arguments.to_vec(),
+        })
+    }
+
+    /// The value behind one of the flags. The arguments behind a jar belong to the job.
+    fn value_of(&self, flags: &[&str]) -> Option<&str> {
+        let is_job_jar = |pair: &[String]| {
+            pair[1].ends_with(".jar") && !["-j", "--jarfile", "--jar", "-C"].contains(&&*pair[0])
+        };
+        let mut pairs = self
+            .arguments
+            .windows(2)
+            .take_while(|pair| !is_job_jar(pair));
+        pairs
+            .find(|pair| flags.contains(&&*pair[0]))
+            .map(|pair| &*pair[1])
+    }
+
+    pub fn starts_python(&self) -> bool {
+        self.value_of(&["-py", "--python", "-pym", "--pyModule"])
+            .is_some()
+    }
+
+    /// The file with Python or SQL.
+    pub fn job_file(&self) -> Option<&str> {
+        match self.client {
+            JobClient::Run | JobClient::Application => self.value_of(&["-py", "--python"]),
+            JobClient::Sql => self.value_of(&["-f", "--file"]),
+            JobClient::Gateway => None,
+        }
+    }
+}
+
+/// The commands in `bash -c LINE`, or else the command itself.
+pub(super) fn simple_commands(command: &[String]) -> Vec<Vec<String>> {
+    match without_prefixes(command) {
+        [shell, flag, line, ..] if is_shell(shell) && takes_line(flag) => {
+            let lines: Vec<&str> = commands_of(line).collect();
+            split_commands(&lines.join("\n").replace("\\\n", " "))
+        }
+        _ => vec![command.to_vec()],
+    }
+}
+
+fn split_commands(script: &str) -> Vec<Vec<String>> {
+    let mut quote = None;
+    let ends_command = |character: char| {
+        match quote {
+            Some(open) if open == character => quote = None,
+            None if "\"'".contains(character) => quote = Some(character),
+            _ => {}
+        }
+        quote.is_none() && ";&|\n".contains(character)
+    };
+
+    let commands = script.split(ends_command).map(split_line);
+    commands.filter(|words| !words.is_empty()).collect()
+}
+
+/// True for `-c` and `-euc`.
+fn takes_line(flags: &str) -> bool {
+    flags.starts_with('-') && !flags.starts_with("--") && flags.contains('c')
+}
+
+fn without_prefixes(mut words: &[String]) -> &[String] {
+    loop {
+        words = match words {
+            [first, rest @ ..] if PREFIXES.contains(&first.as_str()) || first.contains('=') => rest,
+            [first, _, rest @ ..] if WRAPPERS.contains(&first.as_str()) => rest,
+            [shell, script, ..] if is_shell(shell) && !script.starts_with('-') => &words[1..],
+            _ => return words,
+        };
+    }
+}
