@@ -65,6 +65,13 @@ impl BuiltImage {
     }
 }
 
+/// `Dockerfile`, `Dockerfile.dev`, `flink.Dockerfile`, `FlinkDockerfile`
+pub fn is_dockerfile_name(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    let is_own = name.starts_with("dockerfile") || name.starts_with("containerfile");
+    is_own || name.ends_with("dockerfile")
+}
+
 /// True if a line for a shell writes into Flink's `flink-conf.yaml`.
 pub(super) fn writes_old_file(line: &str) -> bool {
     let mut commands = line.split(['&', ';']);

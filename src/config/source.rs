@@ -50,6 +50,8 @@ pub struct Rendering {
     pub files: Source,
     /// The places of the default values that other files replace.
     pub replaced: Vec<Span>,
+    /// The file whose values were put on top of the default values.
+    pub values_file: Option<String>,
 }
 
 impl Rendering {
@@ -199,6 +201,11 @@ impl Text {
                 replaced.any(|value| (value.start..value.end).contains(&origin.start))
             })
         })
+    }
+
+    /// For a rendered chart, the file whose values were put on top of the default values.
+    pub fn values_file(&self) -> Option<&str> {
+        self.rendering.as_ref()?.values_file.as_deref()
     }
 
     /// For a part of a rendered text that comes from a file such as `_helpers.tpl`, the beginning of the

@@ -142,7 +142,7 @@ fn message_text(fault: &ServiceFault) -> String {
 fn help_text(fault: &ServiceFault) -> String {
     match fault {
         ServiceFault::NoServiceAtAll { called } => format!(
-            "add a Service `{called}` that selects the JobManager, with the ports 6123 and 6124"
+            "add a Service `{called}` that selects the JobManager, with the ports 6123 and 6124; Flink needs `blob.server.port: 6124` for the second"
         ),
         ServiceFault::Refused { help, .. } => (*help).to_owned(),
         ServiceFault::NoService { called, existing } => {

@@ -1,5 +1,6 @@
 //! MA020: Docker Compose refuses the whole file.
 
+use super::ma027_failing_dockerfile::image_message_and_help;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{FaultKind, ImageFault, Refusal};
 use crate::report::Severity;
@@ -117,66 +118,7 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             section,
             name,
         } => undefined_message_and_help(service, section, name),
-        Refusal::Image(fault) => image_message_and_help(fault),
-    }
-}
-
-const PYFLINK_HELP: &str = "install `apache-flink` instead, in the version of Flink in the image";
-
-fn image_message_and_help(fault: &ImageFault) -> (String, String) {
-    match fault {
-        ImageFault::NoBase { path } => (
-            format!("{path} has no `FROM`: Docker Compose cannot build the image"),
-            "begin the Dockerfile with `FROM` and the image of Flink".to_owned(),
-        ),
-        ImageFault::MissingContext { directory } => (
-            format!(
-                "the directory {directory} does not exist: Docker Compose cannot build the image"
-            ),
-            "name the directory with the Dockerfile".to_owned(),
-        ),
-        ImageFault::MissingDockerfile { path } => (
-            format!("{path} does not exist: Docker Compose cannot build the image"),
-            "correct `dockerfile`, whose path begins in the directory `context`".to_owned(),
-        ),
-        ImageFault::MissingCopy { source } => (
-            format!(
-                "the Dockerfile copies {source}, which does not exist: Docker Compose cannot build the image"
-            ),
-            "add the file; or correct the path, which begins in the directory `context` and cannot leave it"
-                .to_owned(),
-        ),
-        ImageFault::ShellInCopy => (
-            "a `COPY` in the Dockerfile has `||`, which Docker takes for a file: Docker Compose cannot build the image"
-                .to_owned(),
-            "end the line behind its target, or delete it if the source does not exist".to_owned(),
-        ),
-        ImageFault::ExistingUser { program } => (
-            format!(
-                "the Dockerfile adds flink with {program}, but Flink's image has this name already: Docker Compose cannot build the image"
-            ),
-            "delete the commands that add the user and the group flink".to_owned(),
-        ),
-        ImageFault::MissingPip => (
-            "the Dockerfile calls pip, but Flink's image has no Python: Docker Compose cannot build the image".to_owned(),
-            "install python3 and python3-pip with apt-get before that command, as root".to_owned(),
-        ),
-        ImageFault::NoSuchPyflink => (
-            "the Dockerfile installs a version of `pyflink` that PyPI does not have: Docker Compose cannot build the image".to_owned(),
-            PYFLINK_HELP.to_owned(),
-        ),
-        ImageFault::OtherPyflink => (
-            "the Dockerfile installs `pyflink`, which is another project on PyPI: Python does not get PyFlink".to_owned(),
-            PYFLINK_HELP.to_owned(),
-        ),
-        ImageFault::UnpublishedTag { image, part } => (
-            format!("the Flink project does not publish `{image}`: Docker cannot pull the image"),
-            format!("remove -{part} from the tag, or use a Flink version that supports it"),
-        ),
-        ImageFault::UnpublishedRelease { image, last } => (
-            format!("the Flink project does not publish `{image}`: Docker cannot pull the image"),
-            format!("use {last}, the last release of this Flink version"),
-        ),
+        Refusal::Image(fault) => image_message_and_help(fault, "Docker Compose"),
     }
 }
 

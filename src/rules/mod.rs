@@ -148,6 +148,7 @@ mod ma023_old_connector;
 mod ma024_old_job;
 mod ma025_missing_jar;
 mod ma026_unstartable_job;
+mod ma027_failing_dockerfile;
 mod merged_findings;
 mod misread;
 pub mod mitigations;
@@ -398,6 +399,7 @@ pub static RULES: &[&Rule] = &[
     &ma024_old_job::RULE,
     &ma025_missing_jar::RULE,
     &ma026_unstartable_job::RULE,
+    &ma027_failing_dockerfile::RULE,
     &rs001_disabled_restart::RULE,
     &rs002_implicit_strategy::RULE,
     &rs003_no_default_restart::RULE,

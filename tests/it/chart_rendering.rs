@@ -50,7 +50,7 @@ spec:
 );
 
 /// What `--format concise` prints for one rule.
-fn concise(rule: &str, options: &str, values: &str, others: &[(&str, &str)]) -> String {
+pub(crate) fn concise(rule: &str, options: &str, values: &str, others: &[(&str, &str)]) -> String {
     let map = CONFIG_MAP.replace("OPTIONS", options);
     let own = [
         ("ibis/values.yaml", values),
@@ -63,13 +63,13 @@ fn concise(rule: &str, options: &str, values: &str, others: &[(&str, &str)]) -> 
     fctl(args).dir(directory.path()).run().stdout
 }
 
-fn places(rule: &str, options: &str, values: &str, others: &[(&str, &str)]) -> String {
+pub(crate) fn places(rule: &str, options: &str, values: &str, others: &[(&str, &str)]) -> String {
     let output = concise(rule, options, values, others);
     let places = output.lines().filter_map(|line| line.split(": ").next());
     places.collect::<Vec<_>>().join(" ")
 }
 
-const INSERTED: &str = "{{- toYaml .Values.options | nindent 4 }}";
+pub(crate) const INSERTED: &str = "{{- toYaml .Values.options | nindent 4 }}";
 const LOOP: &str = "{{- range $k, $v := .Values.options }}\n    {{ $k }}: {{ $v }}\n    {{- end }}";
 
 #[test]
@@ -164,6 +164,15 @@ fn actions_print_what_helm_prints() {
             "aba+b",
         ),
         ("{{ (merge (dict \"x\" \"k\") .Values.map).x }}", "k"),
+        (
+            "{{ (toYaml .Values.map | fromYaml).x }}{{ (toJson .Values | fromJson).up }}",
+            "1true",
+        ),
+        (
+            "{{ dig \"map\" \"y\" \"d\" (dict \"map\" .Values.map) }}{{ dig \"x\" 2 .Values.map }}",
+            "d1",
+        ),
+        ("{{ pluck \"x\" dict .Values.map | first }}", "1"),
         ("{{ or .Values.none (index .Values.names 1) }}", "b"),
     ] {
         let found = concise(

@@ -304,9 +304,10 @@ fn a_flink_deployment_is_compared_with_its_dockerfile() {
     ] {
         assert_eq!(check(rule, RIGHT, BUILD), NONE, "{rule}");
         assert_eq!(check(rule, &wrong, BUILD).len(), 1, "{rule}");
+        // The Dockerfile cannot be built under any name.
         assert_eq!(
-            check(rule, &wrong, "docker build -t team/lark ."),
-            NONE,
+            check(rule, &wrong, "docker build -t team/lark .").len(),
+            usize::from(rule == "MA015"),
             "{rule}"
         );
     }

@@ -140,3 +140,44 @@ fn a_job_beside_another_cluster_does_not_count() {
     );
     assert_eq!(check("compose.yaml", "lark/compose.yaml"), ["warning"]);
 }
+
+#[test]
+fn help_for_a_command_names_what_the_right_one_needs() {
+    for (command, needed) in [
+        ("sql-gateway", "sql-gateway.endpoint.rest.address"),
+        (
+            "bin/sql-gateway.sh start",
+            "sql-gateway.endpoint.rest.address",
+        ),
+        ("job-cluster", "or else `jobmanager`"),
+    ] {
+        let compose =
+            format!("services:\n  wren:\n    image: flink:1.20.1\n    command: {command}\n");
+        assert!(
+            first_help("MA017", "compose.yaml", &compose).contains(needed),
+            "{command}"
+        );
+    }
+}
+
+#[test]
+fn a_file_without_the_flags_for_java_17_must_not_be_mounted() {
+    let sizes = "jobmanager.memory.process.size: 2g\ntaskmanager.memory.process.size: 2g\nstate.checkpoints.dir: s3://wren/a\n";
+    for (java, advised) in [(11, "mount it at"), (17, "--add-opens")] {
+        let compose = format!(
+            "services:\n  jobmanager:\n    image: flink:1.20.1-java{java}\n    command: jobmanager\n"
+        );
+        let directory = repository(&[GIT, ("compose.yaml", &compose), ("flink-conf.yaml", sizes)]);
+        let args = [
+            "validate", "-r", ".", "--select", "CF013", "--format", "json",
+        ];
+        let output = fctl(args).dir(directory.path()).run().stdout;
+        assert!(output.contains(advised), "{output}");
+    }
+}
+
+#[test]
+fn the_image_of_an_application_can_have_any_name() {
+    let compose = "services:\n  jobmanager:\n    image: shop/wren\n    command: standalone-job --job-classname a.B in.txt --fromSavepoint /a\n";
+    assert!(first_help("MA013", "compose.yaml", compose).contains("--fromSavepoint"));
+}

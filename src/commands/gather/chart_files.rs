@@ -5,7 +5,7 @@ use super::containers::read_text;
 use super::files_around::is_yaml;
 use super::project_files::ProjectFiles;
 use crate::config::Source;
-use crate::config::helm::render::{ChartFiles, UNKNOWN_VALUE};
+use crate::config::helm::render::{ChartFiles, OUTER_VALUES, UNKNOWN_VALUE};
 use crate::config::helm::template_lines::MOST_TEMPLATE_BYTES;
 use crate::io::Bounds;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -141,7 +141,7 @@ fn read_outer_values(chart: &Path, bounds: &Bounds) -> Option<Vec<ChartFile>> {
         return Some(Vec::new());
     }
     let values = read_source(&path, bounds)?;
-    Some(vec![("../../values.yaml".to_owned(), values)])
+    Some(vec![(OUTER_VALUES.to_owned(), values)])
 }
 
 /// The files of the project that can replace the default values of a chart. `None` if the project

@@ -4,6 +4,7 @@ use super::assessed::{LoadOptions, LoadedConfig};
 use super::file_text::{FileText, LoadedConfigs, known_version};
 use super::project::Project;
 use super::readers::FileReaders;
+use super::searched_dockerfile::{self, is_searched_dockerfile};
 use super::{embedding_file, flink_file, helmfile, job_code, leftover, readers, release};
 use crate::advice::Advice;
 use crate::cli::shared::TargetArgs;
@@ -106,9 +107,16 @@ pub(crate) fn load_configs(
         from,
     };
 
-    let mut configs = read_configs(text, args, options, input)?;
+    let releases = embedding_file::read_releases(&text, args, options);
+    let mut configs = match read_configs(text, args, options, input) {
+        Err(error) if !releases.is_empty() => vec![Err(error)],
+        configs => configs?,
+    };
+    configs.extend(releases);
     for loaded in configs.iter_mut().flatten() {
-        loaded.project.clone_from(&project);
+        let values_file = loaded.source.values_file().map(Path::new);
+        let of_values = values_file.and_then(|path| Project::of(Some(path)).ok()?);
+        loaded.project = of_values.or_else(|| project.clone());
         loaded.bounds = options.uses_readers.then(|| file.bounds.clone());
         loaded.target.discovery = leftover::discovery(file, loaded);
     }
@@ -219,6 +227,9 @@ fn read_configs(
         name => FileName::of(name),
     };
 
+    if is_searched_dockerfile(text.file) {
+        return Ok(searched_dockerfile::load(&text, args, options).unwrap_or_default());
+    }
     if let Some(configs) = helmfile::read(&text, args, options) {
         return Ok(configs);
     }

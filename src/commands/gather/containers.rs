@@ -3,9 +3,10 @@
 
 use super::built_service::{self, image_version};
 use super::copy_source::{expanded, path_in_context};
-use super::directory_names::{DirectoryNames, is_dockerfile_name, is_resource};
+use super::directory_names::{DirectoryNames, is_resource};
 use super::project_files::root_above;
 use crate::config::decode;
+use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage, GivenFile};
 use crate::config::manifest::{
     ComposeBuild, ComposeService, ComposeVariables, FlinkProcess, ImageMaker, ImageVariables,

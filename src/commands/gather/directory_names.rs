@@ -1,5 +1,6 @@
 //! Finds the entries of a directory that can describe containers, by their names.
 
+use crate::config::dockerfile::is_dockerfile_name;
 use crate::flink::target::FileName;
 use std::path::{Path, PathBuf};
 
@@ -94,13 +95,6 @@ pub(super) fn is_compose_directory(name: &str) -> bool {
     name.starts_with("docker") || name.starts_with("compose") || COMPOSE_DIRECTORIES.contains(&name)
 }
 
-/// `Dockerfile`, `Dockerfile.dev`, `flink.Dockerfile`, `FlinkDockerfile`
-pub(super) fn is_dockerfile_name(name: &str) -> bool {
-    let name = name.to_ascii_lowercase();
-    let is_own = name.starts_with("dockerfile") || name.starts_with("containerfile");
-    is_own || name.ends_with("dockerfile")
-}
-
 /// True for a path among the files that Maven, Gradle and sbt put into a jar.
 pub(super) fn is_resource(path: &Path) -> bool {
     const DIRECTORIES: [&str; 5] = [
@@ -117,4 +111,15 @@ pub(super) fn is_resource(path: &Path) -> bool {
             .iter()
             .any(|directory| level.ends_with(directory))
     })
+}
+
+/// True for `Dockerfile.old` and `archive/values.yaml`.
+pub(super) fn is_old_copy(path: &str) -> bool {
+    const WORDS: [&str; 6] = ["archive", "backup", "bak", "deprecated", "old", "orig"];
+
+    let mut parts = path.rsplit('/');
+    let in_name = parts.next().unwrap_or(path).split(['.', '-', '_']);
+    in_name
+        .chain(parts.next())
+        .any(|word| WORDS.contains(&word))
 }

@@ -35,10 +35,8 @@ pub(super) fn read(
     args: &TargetArgs,
     options: LoadOptions,
 ) -> Result<Option<LoadedConfigs>, Error> {
-    if let Some((mut configs, operator_defaults)) = rendered_chart::load(text, args, options) {
-        describe_operator(text, operator_defaults, &mut configs);
-        account_permissions::add_permissions(text, &mut configs);
-        return Ok(Some(configs));
+    if let Some((configs, operator_defaults)) = rendered_chart::load(text, args, options) {
+        return Ok(Some(complete_rendered(text, configs, operator_defaults)));
     }
 
     let encoding = Encoding::of(text.bytes);
@@ -83,6 +81,29 @@ pub(super) fn read(
         });
     }
     Ok(None)
+}
+
+/// The configurations that a template of a chart prints with other values than the default ones.
+pub(super) fn read_releases(
+    text: &FileText<'_>,
+    args: &TargetArgs,
+    options: LoadOptions,
+) -> LoadedConfigs {
+    let releases = rendered_chart::load_releases(text, args, options).into_iter();
+    releases
+        .flat_map(|(configs, defaults)| complete_rendered(text, configs, defaults))
+        .filter(Result::is_ok)
+        .collect()
+}
+
+fn complete_rendered(
+    text: &FileText<'_>,
+    mut configs: LoadedConfigs,
+    defaults: OperatorDefaults,
+) -> LoadedConfigs {
+    describe_operator(text, defaults, &mut configs);
+    account_permissions::add_permissions(text, &mut configs);
+    configs
 }
 
 /// Completes the configurations of a file with what the files around it say, and loads them.

@@ -2,14 +2,14 @@
 
 use super::containers::{DescribedContainer, normalized, read_text, services_of};
 use super::copy_source::path_in_context;
-use super::directory_names::is_dockerfile_name;
 use super::files_around::{is_never_created, may_be_merged};
 use super::job_code::JobCode;
 use super::python_package::other_package;
 use super::readers::find_service;
+use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::manifest::{
     ContainerFault, DerivedImage, FaultKind, ImageFault, ImageVersion, Refusal, WorkloadFault,
-    build_failure, file_name, rpc_generation,
+    build_failure, file_name, rpc_generation, shell_in_copy,
 };
 use crate::io::{Bounds, ConfigFile};
 use std::path::Path;
@@ -70,7 +70,7 @@ pub(super) fn check_builds(
 fn failure(container: &DescribedContainer, bounds: &Bounds) -> Option<FaultKind> {
     let refusal = missing_dockerfile(container, bounds)
         .or_else(|| missing_base(container, bounds))
-        .or_else(|| shell_in_copy(container))
+        .or_else(|| shell_in_copy(container.built_image.as_ref()?))
         .or_else(|| missing_copy(container, bounds));
     let build = container.build.as_ref();
     let has_unknown_args = build.is_some_and(|build| build.has_unknown_args);
@@ -213,14 +213,6 @@ pub(super) fn has_files(directory: &Path, bounds: &Bounds) -> bool {
         && directory
             .read_dir()
             .is_ok_and(|mut entries| entries.next().is_some())
-}
-
-/// Docker takes each word of a `COPY` for a path, also `||`.
-fn shell_in_copy(container: &DescribedContainer) -> Option<ImageFault> {
-    let mut copies = container.built_image.as_ref()?.copies.iter();
-    copies
-        .any(|copy| copy.source == "||")
-        .then_some(ImageFault::ShellInCopy)
 }
 
 fn missing_copy(container: &DescribedContainer, bounds: &Bounds) -> Option<ImageFault> {

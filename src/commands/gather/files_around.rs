@@ -1,8 +1,8 @@
 //! Searches the files around a compose file or a manifest for what they say about it.
 
 use super::containers::{normalized, read_text};
-use super::directory_names::is_dockerfile_name;
 use super::project_files::ProjectFiles;
+use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::manifest::{contains_any, file_name};
 use crate::io::Bounds;
 use std::path::{Path, PathBuf};

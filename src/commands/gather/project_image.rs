@@ -2,9 +2,9 @@
 
 use super::cache::Cache;
 use super::containers::read_text;
-use super::directory_names::is_dockerfile_name;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::dockerfile;
+use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::manifest::{DerivedImage, ImageVersion, contains_any};
 use crate::io::ConfigFile;
 use std::path::{Path, PathBuf};

@@ -1,17 +1,18 @@
-//! Loads the configurations that a chart gives with its default values. Each template gets those that
-//! it prints.
+//! Loads the configurations that a chart gives with its default values, and with other values of
+//! its project. Each template gets those that it prints.
 
 use super::assessed::{LoadOptions, LoadedConfig};
 use super::cache::Cache;
 use super::chart_files::{
     ChartFile, JoinedChart, chart_of_template, read_chart_files, read_other_values,
 };
+use super::chart_releases::find_releases;
 use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
 use super::workload_checks;
 use crate::cli::shared::TargetArgs;
 use crate::config::helm::other_values::OtherValues;
-use crate::config::helm::render::RenderedTemplate;
+use crate::config::helm::render::{OUTER_VALUES, RELEASE_VALUES, RenderedTemplate};
 use crate::config::manifest::{
     self, EmbeddedConfig, FaultKind, Manifest, ObjectIndex, OperatorDefaults, ServiceFault,
 };
@@ -23,6 +24,9 @@ use crate::report::File;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+
+/// Each template with a configuration searches all that a release prints. This limits the sum for one chart.
+const MOST_SEARCHED_BYTES: usize = 5_000_000;
 
 /// A chart that fctl could render, and that configures or starts Flink.
 struct FlinkChart {
@@ -51,43 +55,30 @@ pub(super) fn load(
     let path = text.path.as_deref().filter(|_| options.renders_charts)?;
     let directory = chart_of_template(path)?;
     let cached = FlinkChart::cached(directory, &text.file.bounds);
-    let chart = Option::as_ref(&cached)?;
-    let mut templates = chart.templates.iter();
-    let template = templates.find(|t| Path::new(&chart.files[t.file].1.name) == path)?;
+    Option::as_ref(&cached)?.load_template(text, args, options)
+}
 
-    let is_own = |start: usize| (template.output.start..template.output.end).contains(&start);
-    if !chart.config_starts.iter().any(|start| is_own(*start)) {
-        // The user expects an answer about a named file.
-        let nothing = (Vec::new(), OperatorDefaults::Known);
-        return text.file.by_walk.then_some(nothing);
-    }
+/// What a template prints with each of the other files with values that a search can find.
+pub(super) fn load_releases(
+    text: &FileText<'_>,
+    args: &TargetArgs,
+    options: LoadOptions,
+) -> Vec<(LoadedConfigs, OperatorDefaults)> {
+    static KNOWN: Cache<PathBuf, Vec<FlinkChart>> = Cache::new();
 
-    let name = chart.files[template.file].1.name.as_str();
-    let source = Source::rendered(name, chart.rendering.clone());
-    let (mut manifest, operator_defaults) = search(&source.text);
-    let whole_file = embedded::report_file(&source, &manifest);
-    manifest.inner.retain(|inner| is_own(config_start(inner)));
-    workload_checks::remove_refuted_faults(text, &mut manifest);
-    for inner in &mut manifest.inner {
-        inner.exact = false;
-        if chart.has_other_options {
-            inner
-                .started
-                .faults
-                .retain(|fault| !is_about_missing_part(&fault.kind));
-        }
-        chart.mark_options_of_plain_files(&source, inner);
-    }
-
-    let mut configs = embedded::assess(&source, manifest, text.file, args, options);
-    for loaded in configs.iter_mut().flatten() {
-        loaded.around = Some(whole_file.clone());
-        loaded.joined_files.clone_from(&chart.report_files);
-        if chart.has_other_options || chart.has_gap(loaded, template.output) {
-            loaded.target.completeness = Completeness::Part;
-        }
-    }
-    Some((configs, operator_defaults))
+    let path = text
+        .path
+        .as_deref()
+        .filter(|_| options.renders_charts && text.file.by_walk);
+    let Some(directory) = path.and_then(chart_of_template) else {
+        return Vec::new();
+    };
+    let read = || FlinkChart::read_releases(directory, &text.file.bounds).unwrap_or_default();
+    let releases = KNOWN.get(directory.to_owned(), read);
+    releases
+        .iter()
+        .filter_map(|chart| chart.load_template(text, args, options))
+        .collect()
 }
 
 /// Removes the configurations of a `values.yaml` that a search checks with the templates.
@@ -125,7 +116,34 @@ impl FlinkChart {
     }
 
     fn read(directory: &Path, bounds: &Bounds) -> Option<Self> {
-        let chart = JoinedChart::new(read_chart_files(directory, bounds)?);
+        Self::render(read_chart_files(directory, bounds)?, || {
+            read_other_values(directory, bounds)
+        })
+    }
+
+    fn read_releases(directory: &Path, bounds: &Bounds) -> Option<Vec<Self>> {
+        let files = read_chart_files(directory, bounds)?;
+        let releases = find_releases(directory, &files, bounds)?.into_iter();
+        let charts = releases.filter_map(|release| {
+            let mut files = files.clone();
+            files.push((RELEASE_VALUES.to_owned(), release.values));
+            Self::render(files, || Some(release.companions))
+        });
+
+        let mut searched_bytes = 0;
+        let within_limit = charts.take_while(|chart| {
+            searched_bytes += chart.config_starts.len() * chart.rendering.text.as_str().len();
+            searched_bytes <= MOST_SEARCHED_BYTES
+        });
+        Some(within_limit.collect())
+    }
+
+    /// `read_others` returns the files that can replace the values of `files`.
+    fn render(
+        files: Vec<ChartFile>,
+        read_others: impl FnOnce() -> Option<Vec<Source>>,
+    ) -> Option<Self> {
+        let chart = JoinedChart::new(files);
         let rendered = chart.for_renderer().render()?;
         let (manifest, _) = search(rendered.text.as_str());
         if manifest.inner.is_empty() {
@@ -137,8 +155,18 @@ impl FlinkChart {
         let values_place = values_index.and_then(|index| joined.joined_spans().nth(index));
         let values_place = values_place.unwrap_or_default();
         let mut other_values = OtherValues::default();
-        for other in read_other_values(directory, bounds)? {
+        let find = |wanted: &str| {
+            files
+                .iter()
+                .zip(joined.joined_spans())
+                .find(|((path, _), _)| path == wanted)
+        };
+        let (release, outer_values) = (find(RELEASE_VALUES), find(OUTER_VALUES));
+        for other in read_others()? {
             other_values.add(&joined.text, values_place, &other.text);
+            for (_, place) in release.into_iter().chain(release.and(outer_values)) {
+                other_values.add_to_release(&joined.text, place, &other.text);
+            }
         }
         // A chart that installs the operator can give it options for all FlinkDeployments.
         let configures_operator = joined.slice(values_place).contains("defaultConfiguration");
@@ -147,6 +175,7 @@ impl FlinkChart {
             text: rendered.text,
             files: joined,
             replaced: other_values.replaced,
+            values_file: release.map(|((_, file), _)| file.name.clone()),
         });
         let source = Source::rendered("", rendering.clone());
         let places = entries(&manifest).filter_map(option_place);
@@ -160,12 +189,59 @@ impl FlinkChart {
             report_files: report_files(&files, &rendering, &manifest),
             used_lines: used_lines.collect(),
             config_starts: manifest.inner.iter().map(config_start).collect(),
-            has_other_options: other_values.exist || configures_operator,
+            // `--set` and files with any name can add to a release.
+            has_other_options: other_values.exist || configures_operator || release.is_some(),
             templates: rendered.templates,
             gaps: rendered.gaps,
             rendering,
             files,
         })
+    }
+
+    /// `None` if the template prints nothing.
+    fn load_template(
+        &self,
+        text: &FileText<'_>,
+        args: &TargetArgs,
+        options: LoadOptions,
+    ) -> Option<(LoadedConfigs, OperatorDefaults)> {
+        let path = text.path.as_deref()?;
+        let mut templates = self.templates.iter();
+        let template = templates.find(|t| Path::new(&self.files[t.file].1.name) == path)?;
+
+        let is_own = |start: usize| (template.output.start..template.output.end).contains(&start);
+        if !self.config_starts.iter().any(|start| is_own(*start)) {
+            // The user expects an answer about a named file.
+            let nothing = (Vec::new(), OperatorDefaults::Known);
+            return text.file.by_walk.then_some(nothing);
+        }
+
+        let name = self.files[template.file].1.name.as_str();
+        let source = Source::rendered(name, self.rendering.clone());
+        let (mut manifest, operator_defaults) = search(&source.text);
+        let whole_file = embedded::report_file(&source, &manifest);
+        manifest.inner.retain(|inner| is_own(config_start(inner)));
+        workload_checks::remove_refuted_faults(text, &mut manifest);
+        for inner in &mut manifest.inner {
+            inner.exact = false;
+            if self.has_other_options {
+                inner
+                    .started
+                    .faults
+                    .retain(|fault| !is_about_missing_part(&fault.kind));
+            }
+            self.mark_options_of_plain_files(&source, inner);
+        }
+
+        let mut configs = embedded::assess(&source, manifest, text.file, args, options);
+        for loaded in configs.iter_mut().flatten() {
+            loaded.around = Some(whole_file.clone());
+            loaded.joined_files.clone_from(&self.report_files);
+            if self.has_other_options || self.has_gap(loaded, template.output) {
+                loaded.target.completeness = Completeness::Part;
+            }
+        }
+        Some((configs, operator_defaults))
     }
 
     /// A `flink-conf.yaml` that a template inserts with `.Files` is also checked alone.

@@ -9,6 +9,7 @@ use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker, ImageVersi
 use crate::config::masters::is_loopback;
 use crate::config::{Config, Entry};
 use crate::flink::catalogue::key_in_version;
+use crate::flink::java;
 use crate::flink::same_value::is_default;
 use crate::flink::shipped::is_supplied_by_image;
 use crate::flink::target::{Deployment, FactSource, FileRole};
@@ -318,9 +319,7 @@ fn role(
     let how_to_use = how_to_use_text(container, name, config);
     FileRole::Unused {
         reason: reason_text(container, lost_options),
-        help: format!(
-            "{how_to_use}; if the file is used elsewhere, give fctl its name to check it fully"
-        ),
+        help: format!("{how_to_use}; give fctl the name of the file to check its options first"),
         is_problem,
     }
 }
@@ -364,6 +363,20 @@ fn how_to_use_text(container: &DescribedContainer, name: &str, config: &Config) 
         && memory::task_manager(config, version, deployment).is_ok();
     if has_sizes && !sizes_fit {
         return "set its options in `FLINK_PROPERTIES`, without the memory sizes, with which Flink does not start".to_owned();
+    }
+
+    let needs_flags = container
+        .image
+        .as_ref()
+        .and_then(java::of_image)
+        .is_some_and(|java| java >= 17);
+    if needs_flags
+        && !config
+            .entries
+            .iter()
+            .any(|entry| entry.text().contains("--add-opens"))
+    {
+        return "set its options in `FLINK_PROPERTIES`, because the file lacks the image's `--add-opens` flags for Java".to_owned();
     }
 
     if config_names(version).contains(&name) {

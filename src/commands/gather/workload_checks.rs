@@ -2,13 +2,13 @@
 //! project refute.
 
 use super::containers::{normalized, read_text};
-use super::directory_names::is_dockerfile_name;
 use super::file_text::FileText;
 use super::files_around::{has_word, is_script, is_yaml};
 use super::job_code::JobCode;
 use super::kustomize;
 use super::project_files::ProjectFiles;
 use super::project_image::base_image;
+use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage};
 use crate::config::manifest::{
     ContainerFault, DerivedImage, FaultKind, Manifest, ServiceFault, WorkloadFault,

@@ -3,6 +3,7 @@
 use super::baseline::Baseline;
 use super::guessed_version::guessed_version;
 use super::known_findings::KnownFindings;
+use super::other_values::{self, ReportedLines};
 use super::overview::ConfigTexts;
 use super::rendered;
 use super::repeated::{PartOfFile, merge_repeated};
@@ -56,6 +57,7 @@ pub(super) struct ValidateRun<'a> {
     pub(super) args: &'a Validate,
     pub(super) style: Style,
     pub(super) baseline: Option<Baseline>,
+    pub(super) files: &'a [InputFile],
     /// Whether the report may have a table for each configuration.
     pub(super) has_tables: bool,
     /// For each configuration that disagrees with others, by its title, what they say. Empty in the
@@ -79,6 +81,13 @@ impl ValidateRun<'_> {
                 select.clone_from(&project.select);
             }
             ignore.extend(project.ignored(&loaded.source.name));
+            ignore.extend(
+                loaded
+                    .source
+                    .values_file()
+                    .into_iter()
+                    .flat_map(|file| project.ignored(file)),
+            );
         }
         // Both sources of names were checked when they were read.
         Selection::new(RULES, &select, &ignore).unwrap_or_default()
@@ -170,7 +179,8 @@ pub(super) fn check_file(
     let mut result = PathResult::default();
 
     match load_configs(file, input_file.from.clone(), run, input) {
-        Ok(configs) => {
+        Ok(mut configs) => {
+            let releases = check_releases(&mut configs, run, input);
             let mut checked_configs = Vec::new();
             let mut part_counts = HashMap::new();
             let mut known_findings = KnownFindings::default();
@@ -186,12 +196,19 @@ pub(super) fn check_file(
                         let unread = loaded.target.unread.iter().cloned();
                         result.left_out.extend(unread);
 
-                        let checked = CheckedConfig::new(loaded, part, run, &mut known_findings);
+                        let is_joined = !loaded.joined_files.is_empty();
+                        let checked = CheckedConfig::new(loaded, part, run, |report| {
+                            if is_joined {
+                                known_findings.remove_from(report);
+                            }
+                        });
                         checked_configs.push(checked);
                     }
                     Err(error) => result.fail(error, file.by_walk),
                 }
             }
+
+            checked_configs.extend(releases);
 
             // Each release of a helmfile has files of its own.
             let is_part = |config: &&mut CheckedConfig| config.loaded.joined_files.is_empty();
@@ -207,6 +224,70 @@ pub(super) fn check_file(
         Err(error) => result.errors.push(error),
     }
     result
+}
+
+/// Takes out what a template prints with other values, and returns those configurations that have
+/// new findings.
+fn check_releases(
+    configs: &mut Vec<Result<LoadedConfig, Error>>,
+    run: &ValidateRun<'_>,
+    input: &mut MachineInput<'_>,
+) -> Vec<CheckedConfig> {
+    let is_release = |loaded: &LoadedConfig| loaded.source.values_file().is_some();
+    let releases: Vec<_> = configs
+        .extract_if(.., |config| config.as_ref().is_ok_and(is_release))
+        .flatten()
+        .collect();
+    if releases.is_empty() {
+        return Vec::new();
+    }
+
+    let mut reported = ReportedLines::default();
+    add_reported(configs, run, &mut reported);
+
+    let mut checked = Vec::new();
+    let mut part_counts = HashMap::new();
+    let mut known_by_file = HashMap::new();
+    for mut loaded in releases {
+        // The search leaves out what Git ignores.
+        let mut files = run.files.iter().map(|input| &input.file);
+        let Some(file) =
+            files.find(|file| Some(file.given.as_str()) == loaded.source.values_file())
+        else {
+            continue;
+        };
+        let known = known_by_file.entry(&file.given).or_insert_with(|| {
+            let alone = load_configs(file, None, run, input).unwrap_or_default();
+            add_reported(&alone, run, &mut reported);
+            KnownFindings::default()
+        });
+
+        if let Some(part) = &mut loaded.manifest_part {
+            *part = format!("{part} with {}", other_values::short_name(&file.given));
+        }
+        let part = unique_part(&loaded, &mut part_counts);
+        let mut config = CheckedConfig::new(loaded, part, run, |report| {
+            reported.keep_new(report);
+            known.remove_from(report);
+        });
+        other_values::name_values(&file.given, &mut config.report);
+        if config.known > 0 || !config.report.diagnostics.is_empty() {
+            checked.push(config);
+        }
+    }
+    checked
+}
+
+fn add_reported(
+    configs: &[Result<LoadedConfig, Error>],
+    run: &ValidateRun<'_>,
+    reported: &mut ReportedLines,
+) {
+    for loaded in configs.iter().flatten() {
+        let mut files = Vec::new();
+        let found = findings(loaded, &[], &run.selection(loaded), &mut files);
+        reported.add(&found, &files);
+    }
 }
 
 /// The name of the part of the file that has the configuration. Objects in two namespaces can have
@@ -274,7 +355,7 @@ impl CheckedConfig {
         loaded: LoadedConfig,
         part_of_file: Option<String>,
         run: &ValidateRun<'_>,
-        known_findings: &mut KnownFindings,
+        remove_reported: impl FnOnce(&mut Report),
     ) -> Self {
         let relatives = relatives(&loaded, run);
         let selection = run.selection(&loaded);
@@ -283,9 +364,7 @@ impl CheckedConfig {
             ..Report::default()
         };
         report.diagnostics = findings(&loaded, &relatives, &selection, &mut report.files);
-        if !loaded.joined_files.is_empty() {
-            known_findings.remove_from(&mut report);
-        }
+        remove_reported(&mut report);
 
         let (baseline, known) = apply_baseline(&mut report, &loaded, run);
         merge_findings(&loaded, run.min_severity(&loaded), &mut report);
@@ -459,7 +538,8 @@ fn relatives(loaded: &LoadedConfig, run: &ValidateRun<'_>) -> Vec<ClusterIdentit
         &loaded.settings,
         &loaded.target,
     );
-    let Some(own) = identity else {
+    // The releases of a chart run in different places, so they can have the same names.
+    let Some(own) = identity.filter(|_| loaded.source.values_file().is_none()) else {
         return Vec::new();
     };
 

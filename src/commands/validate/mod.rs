@@ -12,6 +12,7 @@ mod fix;
 mod guessed_version;
 mod known_findings;
 mod next;
+mod other_values;
 mod overview;
 mod parallel;
 mod releases;
@@ -156,7 +157,12 @@ fn check_paths(args: &Validate, style: Style, host: &mut Host<'_>) -> Result<Tot
     }
     read_stdin(&mut files, args, host, &mut total)?;
 
-    let has_many = files.len() > MAX_QUOTED;
+    // Few Dockerfiles appear in the report.
+    let file_count = files
+        .iter()
+        .filter(|input| !gather::is_searched_dockerfile(&input.file))
+        .count();
+    let has_many = file_count > MAX_QUOTED;
     let checkout = match args.format {
         Format::Github | Format::Sarif => (host.env)("GITHUB_WORKSPACE"),
         Format::Gitlab => (host.env)("CI_PROJECT_DIR"),
@@ -167,7 +173,8 @@ fn check_paths(args: &Validate, style: Style, host: &mut Host<'_>) -> Result<Tot
         args,
         style,
         baseline,
-        has_tables: files.len() < MANY_FILES || args.verbose,
+        files: &files,
+        has_tables: file_count < MANY_FILES || args.verbose,
         conflicts: BTreeMap::new(),
         format: match args.format {
             Format::Text if has_many && !args.verbose => Format::Concise,

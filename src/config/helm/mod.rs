@@ -5,6 +5,7 @@
 
 pub mod chart;
 pub mod chart_pods;
+pub mod environment;
 pub mod helmfile;
 pub mod other_values;
 pub mod render;

@@ -14,18 +14,43 @@ use crate::config::dockerfile::BuiltImage;
 /// Why a Dockerfile that is based on an image of the Flink project cannot be built, or gives an image
 /// whose jobs fail.
 pub fn build_failure(image: &BuiltImage) -> Option<FaultKind> {
-    let base = official_version(&image.base)?;
-    let refusal = unpublished_tag(&image.base)
-        .or_else(|| existing_user(image))
-        .or_else(|| missing_pip(image));
-    refusal
-        .map(FaultKind::from)
-        .or_else(|| absent_jar(image, &base))
-        .or_else(|| old_connector(image, &base))
-        .or_else(|| thin_connector(image))
+    build_failures(image)
+        .into_iter()
+        .next()
+        .map(|kind| match kind {
+            FaultKind::FailingBuild(fault) => fault.into(),
+            other => other,
+        })
 }
 
-fn official_version(image: &str) -> Option<ImageVersion> {
+/// All such reasons, those that end the build first.
+pub(super) fn build_failures(image: &BuiltImage) -> Vec<FaultKind> {
+    let Some(base) = official_version(&image.base) else {
+        return Vec::new();
+    };
+    let refusals = [
+        unpublished_tag(&image.base),
+        existing_user(image),
+        missing_pip(image),
+        shell_in_copy(image),
+    ];
+    let of_jars = [
+        absent_jar(image, &base),
+        old_connector(image, &base).or_else(|| thin_connector(image)),
+    ];
+    let refusals = refusals.into_iter().flatten().map(FaultKind::FailingBuild);
+    refusals.chain(of_jars.into_iter().flatten()).collect()
+}
+
+/// Docker takes each word of a `COPY` for a path, also `||`.
+pub fn shell_in_copy(image: &BuiltImage) -> Option<ImageFault> {
+    let mut copies = image.copies.iter();
+    copies
+        .any(|copy| copy.source == "||")
+        .then_some(ImageFault::ShellInCopy)
+}
+
+pub(super) fn official_version(image: &str) -> Option<ImageVersion> {
     let version = ImageVersion::of(image).filter(|version| version.is_official);
     version.filter(|_| image_maker(image) == Some(ImageMaker::Flink))
 }

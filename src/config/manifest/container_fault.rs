@@ -96,6 +96,10 @@ pub enum FaultKind {
     },
     /// The Dockerfile puts this connector into `lib`, without the client of Kafka.
     ThinConnector { jar: String },
+    /// A Dockerfile downloads a connector with the version of a Flink that no longer published it.
+    UnpublishedConnector { jar: String },
+    /// A Dockerfile that no compose file uses cannot be built.
+    FailingBuild(ImageFault),
     /// A service runs a client of Flink that has no address. `service` is the JobManager.
     ClientWithoutAddress {
         service: String,

@@ -25,6 +25,10 @@ const SCRIPTS: [&str; 5] = [
     "sql-gateway.sh",
 ];
 
+/// Ends the help for a SQL gateway. This option has no default.
+const GATEWAY_HINT: &str =
+    "; the gateway only starts if `sql-gateway.endpoint.rest.address` is set";
+
 /// The variables that the start script applies.
 const APPLIED_VARIABLES: [&str; 3] = [
     "FLINK_PROPERTIES",
@@ -141,9 +145,18 @@ fn misspelt_role(container: &FlinkContainer) -> Option<FaultKind> {
         "jobcluster" | "standalonejob" => "standalone-job",
         _ => return None,
     };
+    let names_job = container
+        .arguments
+        .iter()
+        .any(|word| word.text.starts_with("--job-classname"));
+    let hint = if role == "standalone-job" && !names_job {
+        " if the container has the jar of a job, or else `jobmanager`"
+    } else {
+        ""
+    };
     Some(FaultKind::NothingRuns {
         command: word.to_owned(),
-        help: format!("write `{role}`"),
+        help: format!("write `{role}`{hint}"),
     })
 }
 
@@ -152,7 +165,7 @@ fn invented_role(container: &FlinkContainer) -> Option<FaultKind> {
     let word = container.arguments.first()?.text.as_str();
     let help = match word {
         "sql-client" => "write `bin/sql-client.sh`",
-        "sql-gateway" => "write `bin/sql-gateway.sh start-foreground`",
+        "sql-gateway" => &format!("write `bin/sql-gateway.sh start-foreground`{GATEWAY_HINT}"),
         "run" | "run-application" => "write `flink` in front of it",
         "historyserver" => "write `history-server`",
         "webclient" | "webui" => "remove this container: the JobManager serves the web UI",
@@ -297,9 +310,14 @@ fn ended_command(texts: &[&str]) -> Option<FaultKind> {
             help: "start one container with `jobmanager` and others with `taskmanager`".to_owned(),
         });
     }
+    let hint = if script == "sql-gateway.sh" {
+        GATEWAY_HINT
+    } else {
+        ""
+    };
     (SCRIPTS.contains(&script) && action == "start").then(|| FaultKind::NothingRuns {
         command: format!("{script} start"),
-        help: format!("write `{script} start-foreground`"),
+        help: format!("write `{script} start-foreground`{hint}"),
     })
 }
 

@@ -1,6 +1,7 @@
 //! What a search finds in a file.
 
 use super::container_fault::ContainerFault;
+use super::dockerfile_faults::dockerfile_secrets;
 use super::failure::{Failure, possible_secrets};
 use super::flink_container::FlinkContainers;
 use super::image::ImageVersion;
@@ -179,6 +180,24 @@ impl Manifest {
     pub fn report_refused_template(&mut self, fault: ContainerFault, text: &str) {
         self.failures.retain(|failure| failure.fault.is_none());
         self.add_file_faults("invalid template", vec![fault], text);
+    }
+
+    /// A Dockerfile has nothing but faults.
+    pub fn of_dockerfile(
+        faults: Vec<ContainerFault>,
+        text: &str,
+        image: Option<ImageVersion>,
+    ) -> Self {
+        let mut manifest = Self {
+            secrets: dockerfile_secrets(text, &faults)
+                .into_iter()
+                .map(|place| Entry::hidden("", place))
+                .collect(),
+            image,
+            ..Self::default()
+        };
+        manifest.add_file_faults("image", faults, text);
+        manifest
     }
 
     fn add_file_faults(&mut self, name: &str, faults: Vec<ContainerFault>, text: &str) {

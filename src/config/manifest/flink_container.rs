@@ -460,7 +460,12 @@ fn service_container(
     let image_maker = if is_built {
         ImageMaker::Other
     } else {
-        image_maker(service.get("image")?.text()?)?
+        // Only Flink's start script knows this command, so the image can have any name.
+        let command = service.get("command");
+        let first = command.and_then(|command| command.items().next().unwrap_or(command).text());
+        let is_application =
+            first.is_some_and(|text| text.split(' ').next() == Some("standalone-job"));
+        image_maker(service.get("image")?.text()?).or(is_application.then_some(ImageMaker::Other))?
     };
     let image = match service.get("image") {
         Some(image) => PlacedText::of(image)?,

@@ -29,6 +29,7 @@ mod container_images;
 mod container_start;
 mod context;
 mod derived_image;
+mod dockerfile_faults;
 mod document_search;
 mod embedded_config;
 mod empty_lib;
@@ -89,7 +90,7 @@ mod wrong_container;
 
 pub use allowed_words::RefusedWord;
 pub use arguments::{Property, PropertyFault, Role};
-pub use build_failure::build_failure;
+pub use build_failure::{build_failure, shell_in_copy};
 pub use called_script::file_name;
 pub use chart_template::{chart_image, has_templated_file, known_options, may_add_plugins};
 pub use cluster_faults::rpc_generation;
@@ -101,6 +102,7 @@ pub use container_fault::{
     Refusal, ServiceFault,
 };
 pub use derived_image::DerivedImage;
+pub use dockerfile_faults::dockerfile_faults;
 pub use embedded_config::{EmbeddedConfig, EnvFile, Form, Manifest};
 pub use env_file::{EnvFileConfig, ImageVariables, first_secret, read_env_file};
 pub use fields::{Correction, UnknownField};

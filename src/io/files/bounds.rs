@@ -2,6 +2,7 @@
 //! such a link must not bring other files of this machine into a report.
 
 use super::read::read_file;
+use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::helm::helmfile::Helmfile;
 use crate::error::Error;
 use crate::flink::target::FileName;
@@ -169,7 +170,7 @@ impl Root {
 const NEIGHBOURS: [&str; 3] = ["masters", "workers", "zoo.cfg"];
 
 /// True if a file has the name of a configuration, or of a file that fctl reads beside one. Every
-/// YAML file counts, unless a link leads to it.
+/// YAML file and Dockerfile counts, unless a link leads to it.
 fn has_expected_name(path: &Path, real_path: &Path) -> bool {
     let Some(name) = real_path.file_name().map(|name| name.to_string_lossy()) else {
         return false;
@@ -177,7 +178,22 @@ fn has_expected_name(path: &Path, real_path: &Path) -> bool {
     let has_known_name = NEIGHBOURS.contains(&name.as_ref())
         || name.starts_with("zoo.cfg.")
         || FileName::of(&name) != FileName::Other;
-    has_known_name || !path.is_symlink() && is_yaml(real_path)
+    has_known_name || !path.is_symlink() && is_searched(real_path)
+}
+
+/// True for a file that a search opens although it does not have the name of a configuration.
+pub(super) fn is_searched(path: &Path) -> bool {
+    /// Code, pages, archives and templates can have `dockerfile` in their names.
+    const OTHER_EXTENSIONS: &str = "adoc dockerignore go gz html j2 java js json md png py rs rst sh tar template tgz tmpl tpl ts txt zip";
+
+    let is_other = || {
+        OTHER_EXTENSIONS
+            .split(' ')
+            .any(|other| path.extension() == Some(other.as_ref()))
+    };
+    is_yaml(path)
+        || is_dockerfile_name(&path.file_name().unwrap_or_default().to_string_lossy())
+            && !is_other()
 }
 
 /// True for the name of any YAML file, which may be a Kubernetes manifest, and of a helmfile.

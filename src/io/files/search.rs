@@ -1,6 +1,6 @@
 //! `--recursive`: finds every configuration below a directory.
 
-use super::bounds::{Bounds, is_yaml};
+use super::bounds::{Bounds, is_searched};
 use super::config_file::{ConfigFile, has_configuration, look_beside};
 use crate::advice::Advice;
 use crate::error::Error;
@@ -146,7 +146,7 @@ fn look_at(entry: &DirEntry, bounds: &Bounds) -> FoundEntry {
     // In /etc/flink/conf, the files are often symbolic links.
     let is_file = || entry.file_type().is_some_and(|kind| kind.is_file()) || path.is_file();
     let name = entry.file_name().to_string_lossy();
-    let may_be_manifest = !entry.path_is_symlink() && is_yaml(path);
+    let may_be_manifest = !entry.path_is_symlink() && is_searched(path);
     if FileName::of(&name) == FileName::Other && !may_be_manifest {
         return match copy_reason(&name) {
             Some(reason) if is_file() => FoundEntry::left_out(path, reason),

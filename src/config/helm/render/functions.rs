@@ -1,7 +1,7 @@
 //! The functions of Go, Sprig and Helm that need nothing but their arguments.
 
 use super::text_functions;
-use super::value::{MOST_WEIGHT, Map, UNKNOWN_VALUE, Value, ValueData};
+use super::value::{MOST_WEIGHT, Map, UNKNOWN_VALUE, Value, ValueData, ValuesReader};
 use std::cmp::Ordering;
 
 /// Functions whose results no rule depends on.
@@ -164,6 +164,13 @@ fn list(name: &str, arguments: &[Value]) -> Option<Value> {
             let lists: Option<Vec<&[Value]>> = arguments.iter().map(Value::items).collect();
             lists?.concat()
         }
+        ("pluck", [key, maps @ ..]) => {
+            let (key, maps) = (key.as_str()?, maps.iter().map(Value::pairs));
+            let maps: Vec<_> = maps.collect::<Option<_>>()?;
+            maps.iter()
+                .filter_map(|map| map.get(key).cloned())
+                .collect()
+        }
         ("until", [count]) => {
             let count = integer(count).filter(|count| *count <= MOST_NUMBERS)?;
             (0..count).map(|n| Value::of(ValueData::Int(n))).collect()
@@ -183,11 +190,19 @@ fn map(name: &str, arguments: &[Value]) -> Option<Value> {
     match (name, arguments) {
         // `helm template` does not ask a cluster either.
         ("lookup", _) => Value::map(Map::new()),
+        ("fromYaml" | "fromJson", [text]) => ValuesReader::parse(&*text.printed()?),
         ("dict", _) => {
             let pair = |pair: &[Value]| Some((pair[0].printed_text()?, pair.get(1)?.clone()));
             Value::map(arguments.chunks(2).map(pair).collect::<Option<_>>()?)
         }
         ("index" | "get", [first, keys @ ..]) => keys.iter().try_fold(first.clone(), item),
+        ("dig", [keys @ .., default, map]) => {
+            let mut keys = keys.iter();
+            let found = keys.try_fold(map.clone(), |map, key| {
+                map.pairs()?.get(key.as_str()?).cloned()
+            });
+            Some(found.unwrap_or_else(|| default.clone()))
+        }
         ("set", [map, key, value]) => {
             let mut pairs = Map::clone(&*map.pairs()?);
             pairs.insert(key.printed_text()?, value.clone());

@@ -350,7 +350,8 @@ impl Interpreter {
                 let work = |value: &Value| value.as_str().map_or(value.weight / 10, str::len);
                 self.spend(arguments.iter().map(work).sum())?;
                 let result = functions::call(name, arguments)?;
-                self.reads_blank |= ["index", "get"].contains(&name) && result.is_blank();
+                self.reads_blank |=
+                    ["dig", "get", "index", "pluck"].contains(&name) && result.is_blank();
                 return self.spend(work(&result)).map(|()| result);
             }
         };

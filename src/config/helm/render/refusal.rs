@@ -109,9 +109,11 @@ fn invalid_yaml(output: &Output, is_own: impl Fn(Span) -> bool) -> Option<(Span,
     }
 
     let around = line_with_previous(text, at)?;
-    let mut gaps = output.gaps.iter();
-    let has_gap = gaps.any(|gap| (around.start..=around.end).contains(gap));
-    if has_gap || text[around.start..around.end].contains(UNKNOWN_VALUE) {
+    let unknown = text[around.start..around.end].match_indices(UNKNOWN_VALUE);
+    let mut gaps = unknown
+        .map(|(at, _)| around.start + at)
+        .chain(output.gaps.iter().copied());
+    if gaps.any(|gap| (around.start..=around.end).contains(&gap) && !is_quoted_value(text, gap)) {
         return None;
     }
 
@@ -125,6 +127,16 @@ fn invalid_yaml(output: &Output, is_own: impl Fn(Span) -> bool) -> Option<(Span,
 
     let origin = output.text.origins(Span::new(at, at)).next()?;
     Some((origin, RefusalCause::InvalidYaml(reason)))
+}
+
+/// True if an unknown value begins at this place, between quotes. No text there can make the YAML valid.
+fn is_quoted_value(text: &str, at: usize) -> bool {
+    text.split_at_checked(at).is_some_and(|(before, after)| {
+        before.ends_with(": \"")
+            && after
+                .strip_prefix(UNKNOWN_VALUE)
+                .is_some_and(|rest| rest.starts_with('"'))
+    })
 }
 
 /// Helm removes the white space around each document, and also splits a text at `---kind: Service`.

@@ -1,4 +1,4 @@
-//! Renders all templates of a chart with its default values.
+//! Renders all templates of a chart.
 
 use super::interpreter::Interpreter;
 use super::syntax::{BlockKind, Definitions, TemplateNode, Term, parse};
@@ -10,6 +10,12 @@ use std::rc::Rc;
 
 /// The name that `helm template` gives a release.
 pub(super) const RELEASE_NAME: &str = "release-name";
+
+/// The path of the values of the chart around a subchart.
+pub const OUTER_VALUES: &str = "../../values.yaml";
+
+/// Stands for the path of the file that `helm install --values` gets.
+pub const RELEASE_VALUES: &str = "../release.yaml";
 
 /// The version of the cluster that the templates see.
 const KUBERNETES_VERSION: &str = "v1.33.0";
@@ -25,7 +31,7 @@ const MOST_LINES: usize = 20_000;
 #[derive(Debug)]
 pub struct ChartFiles<'a> {
     pub joined: &'a Source,
-    /// Each file with its path in the chart. The values of an outer chart are `../../values.yaml`.
+    /// Each file with its path in the chart.
     pub files: Vec<(&'a str, Span)>,
 }
 
@@ -53,7 +59,7 @@ impl ChartFiles<'_> {
     pub fn render(&self) -> Option<RenderedChart> {
         let mut chart = ParsedChart::new(self)?;
         let mut rendered = chart.render(RELEASE_NAME, "default")?;
-        if !starts_flink(rendered.text.as_str()) {
+        if !starts_flink(rendered.text.as_str()) && !self.has_file(RELEASE_VALUES) {
             chart.turn_on_flink()?;
             rendered = chart.render(RELEASE_NAME, "default")?;
         }
@@ -84,11 +90,40 @@ impl ChartFiles<'_> {
         TracedText::new(self.joined.slice(file), Some(file))
     }
 
+    /// What a release sets for the chart with this name. `None` if it turns this subchart off.
+    fn release_values(&self, name: &str) -> Option<Value> {
+        let release = self.read_yaml(RELEASE_VALUES)?;
+        if !release.is_true() || !self.has_file(OUTER_VALUES) {
+            return Some(release);
+        }
+
+        let all = self.read_yaml(OUTER_VALUES)?.with_release(&release)?;
+        if matches!(
+            all.field(name)?.field("enabled")?.data,
+            ValueData::Bool(false)
+        ) {
+            return None;
+        }
+        let mut own = Map::clone(&*release.field(name)?.pairs()?);
+        own.extend(
+            release
+                .field("global")
+                .filter(Value::is_true)
+                .map(|global| ("global".to_owned(), global)),
+        );
+        Value::map(own)
+    }
+
+    fn has_file(&self, path: &str) -> bool {
+        self.files.iter().any(|(known, _)| *known == path)
+    }
+
     /// The content of a YAML file, which is an empty map if the chart lacks the file.
     fn read_yaml(&self, path: &str) -> Option<Value> {
         let text = self.joined.text.as_str();
         let mut reader = ValuesReader {
             text,
+            rendered: None,
             nodes_left: MOST_NODES,
         };
 
@@ -149,7 +184,7 @@ impl<'a> ParsedChart<'a> {
             }
         }
 
-        let outer = files.read_yaml("../../values.yaml")?;
+        let outer = files.read_yaml(OUTER_VALUES)?;
         let global = Value::map_of([("global", outer.field("global")?)])?;
         let mut values = files.read_yaml("values.yaml")?;
         if outer.field(&name)?.is_true() {
@@ -158,6 +193,8 @@ impl<'a> ParsedChart<'a> {
         if outer.field("global")?.is_true() {
             values = values.overlaid(&global)?;
         }
+
+        values = values.with_release(&files.release_values(&name)?)?;
 
         // A version such as 1.20 is a text here.
         let written = |key: &str| {
@@ -247,7 +284,9 @@ impl<'a> ParsedChart<'a> {
             .filter_map(|line| line.strip_prefix("kind:"))
             .collect();
         let is_other_kind = |kind: &&str| OTHER_KINDS.contains(&kind.trim());
-        if !kinds.is_empty() && kinds.iter().all(is_other_kind) {
+        // Dashboards name Flink's metrics, and come from files that fctl does not read.
+        let is_of_grafana = template.path.contains("grafana");
+        if is_of_grafana || !kinds.is_empty() && kinds.iter().all(is_other_kind) {
             return false;
         }
 

@@ -23,6 +23,8 @@ pub(super) fn call(name: &str, arguments: &[Value]) -> Option<Value> {
         ("lower", [text]) => text.printed_with_origin()?.mapped(str::to_lowercase),
         ("upper", [text]) => text.printed_with_origin()?.mapped(str::to_uppercase),
         ("replace", [old, new, text]) => replaced(text, &old.printed_text()?, new)?,
+        // Go prints a map as `map[a:1]`, which fctl does not compute.
+        ("toString", [value]) if value.printed().is_none() => TracedText::new(UNKNOWN_VALUE, None),
         ("toString", [value]) => TracedText::clone(&*value.printed()?),
         ("indent" | "nindent", [width, text]) => {
             let width = width.printed_text()?.parse().ok();

@@ -3,7 +3,7 @@
 use crate::config::secrets::is_sensitive;
 use crate::config::source::Span;
 use crate::config::traced_text::TracedText;
-use crate::config::yaml::document::Part;
+use crate::config::yaml::document::{Document, Part, documents};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -205,6 +205,25 @@ impl Value {
         }
         Self::map(pairs)
     }
+
+    /// Default values with those of a release on top of them. There, `null` removes a default.
+    pub(super) fn with_release(&self, release: &Self) -> Option<Self> {
+        let (ValueData::Map(own), ValueData::Map(others)) = (&self.data, &release.data) else {
+            return Some(release.clone());
+        };
+        let mut pairs = Map::clone(own);
+        for (key, value) in others.iter() {
+            let old = pairs.remove(key);
+            if old.is_none() || !matches!(value.data, ValueData::Nil) {
+                pairs.insert(key.clone(), old.unwrap_or_default().with_release(value)?);
+            }
+        }
+        Some(Self {
+            origin: release.origin,
+            key_origin: release.key_origin,
+            ..Self::map(pairs)?
+        })
+    }
 }
 
 /// A number as Go prints it: `1.2` for 1.20, and `3.6e+06` for 3600000.
@@ -221,10 +240,34 @@ fn float_text(number: f64) -> String {
 pub(super) struct ValuesReader<'a> {
     /// The text in which the nodes stand.
     pub(super) text: &'a str,
+    /// The same text with its origins, if a template has made it.
+    pub(super) rendered: Option<&'a TracedText>,
     pub(super) nodes_left: usize,
 }
 
 impl ValuesReader<'_> {
+    /// `fromYaml` and `fromJson`. `None` unless the text is a map or empty.
+    pub(super) fn parse(rendered: &TracedText) -> Option<Value> {
+        let mut reader = ValuesReader {
+            text: rendered.as_str(),
+            rendered: Some(rendered),
+            nodes_left: MOST_NODES,
+        };
+        let first = documents(reader.text).next();
+        let document = first.map(|(_, document)| document).transpose().ok()?;
+        match document.as_ref().and_then(Document::root) {
+            Some(root) if root.is_map() => reader.read(root, 0),
+            Some(root) if !root.is_null() => None,
+            _ => Value::map(Map::new()),
+        }
+    }
+
+    /// Where a part of the text stands in the files of the chart.
+    fn origin(&self, place: Span) -> Option<Span> {
+        self.rendered
+            .map_or(Some(place), |text| text.origins(place).next())
+    }
+
     /// `None` if the values are too large.
     pub(super) fn read(&mut self, part: Part<'_>, level: usize) -> Option<Value> {
         self.nodes_left = self.nodes_left.checked_sub(1)?;
@@ -244,7 +287,7 @@ impl ValuesReader<'_> {
                 if is_secret && value.as_str().is_some_and(|text| !text.is_empty()) {
                     value = Value::text(UNKNOWN_VALUE);
                 }
-                value.key_origin = Some(key.span());
+                value.key_origin = self.origin(key.span());
                 pairs.insert(name.to_owned(), value);
             }
             Value::map(pairs)?
@@ -252,7 +295,7 @@ impl ValuesReader<'_> {
             let items = part.items().map(|item| self.read(item, level + 1));
             Value::list(items.collect::<Option<_>>()?)?
         };
-        let origin = Some(part.span());
+        let origin = self.origin(part.span());
         Some(Value { origin, ..value })
     }
 
@@ -285,13 +328,17 @@ impl ValuesReader<'_> {
             let Some((_, after)) = rest.split_once(content) else {
                 // Escapes or folded lines. Searching on would take quadratic time.
                 rest = "";
-                traced.push(line, Some(place));
+                traced.push(line, self.origin(place));
                 continue;
             };
 
             rest = after;
             let end = place.end - after.len();
-            traced.push(content, Some(Span::new(end - content.len(), end)));
+            let line_place = Span::new(end - content.len(), end);
+            match self.rendered {
+                Some(rendered) => traced.push_part(rendered, line_place, None),
+                None => traced.push(content, Some(line_place)),
+            }
             traced.push(&line[content.len()..], None);
         }
         traced
@@ -303,5 +350,11 @@ fn is_to_be_replaced(text: &str) -> bool {
     let lower = text.to_ascii_lowercase().replace(['_', '-'], "");
     let has_word = ["changeme", "replaceme"].iter().any(|w| lower.contains(w));
     let has_brackets = text.find('<').is_some_and(|at| text[at..].contains('>'));
-    !text.contains('\n') && (has_word || has_brackets || lower == "todo")
+    // A pipeline replaces `__SIZE__`, `#{size}#` and `$SIZE`.
+    let is_variable = text
+        .strip_prefix('$')
+        .is_some_and(|name| name.chars().all(|c| c.is_ascii_uppercase() || c == '_'));
+    let is_token =
+        is_variable || text.starts_with("__") && text.ends_with("__") || text.starts_with("#{");
+    !text.contains('\n') && (has_word || is_token || has_brackets || lower == "todo")
 }

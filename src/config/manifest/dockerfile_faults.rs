@@ -1,0 +1,152 @@
+//! Finds the mistakes that a Dockerfile shows by itself, each with its line.
+
+use super::build_failure::{build_failures, official_version};
+use super::called_script::file_name;
+use super::container_fault::{ContainerFault, FaultKind, ImageFault};
+use super::image::minor_release;
+use super::template::contains_any;
+use crate::config::dockerfile::BuiltImage;
+use crate::config::source::{Span, line_spans};
+
+/// Connectors that have versions of their own, each with the last Flink version that published it. These are the
+/// modules in the pom of `flink-connectors`.
+const MOVED_CONNECTORS: [(&str, (u32, u32)); 9] = [
+    ("cassandra", (1, 16)),
+    ("elasticsearch6", (1, 16)),
+    ("elasticsearch7", (1, 16)),
+    ("gcp-pubsub", (1, 16)),
+    ("jdbc", (1, 16)),
+    ("kafka", (1, 17)),
+    ("kinesis", (1, 16)),
+    ("pulsar", (1, 16)),
+    ("rabbitmq", (1, 16)),
+];
+
+/// `image` is what the Dockerfile with this text builds. Empty unless its base is an image of the Flink project.
+pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Vec<ContainerFault> {
+    if official_version(&image.base).is_none() {
+        return Vec::new();
+    }
+
+    let kinds = build_failures(image)
+        .into_iter()
+        .chain(unpublished_connectors(image));
+    kinds
+        .filter_map(|kind| Some(ContainerFault::new(kind.clone(), place_of(text, &kind)?)))
+        .collect()
+}
+
+/// Reports downloads from Maven Central such as `flink-connector-kafka-1.20.1.jar`.
+fn unpublished_connectors(image: &BuiltImage) -> Vec<FaultKind> {
+    const CENTRAL: [&str; 2] = [
+        "repo1.maven.org/maven2/org/apache/flink/",
+        "repo.maven.apache.org/maven2/org/apache/flink/",
+    ];
+
+    // A branch need not run.
+    let is_skipped = |step: &str| {
+        ["echo ", "else ", "then "]
+            .iter()
+            .any(|word| step.starts_with(word))
+    };
+    let downloads = image
+        .steps
+        .iter()
+        .filter(|step| contains_any(step, &["curl ", "wget "]) && !is_skipped(step));
+    let words = downloads.flat_map(|step| {
+        step.split([' ', '\t', '"', '\''])
+            .take_while(|word| !word.starts_with('#'))
+    });
+    let urls = words.chain(image.copies.iter().map(|copy| copy.source.as_str()));
+    let jars = urls
+        .filter(|url| contains_any(url, &CENTRAL))
+        .map(file_name);
+    let jars: Vec<&str> = jars.filter(|name| name.ends_with(".jar")).collect();
+
+    let faults = MOVED_CONNECTORS.into_iter().filter_map(|(name, last)| {
+        let artifact = format!("connector-{name}");
+        let mut of_connector = jars.iter().filter(|jar| jar.contains(&artifact));
+        let first = of_connector.clone().next()?;
+        // A second download can be the fallback for the first.
+        let is_too_new =
+            |jar: &&str| flink_release(jar, &artifact).is_some_and(|release| release > last);
+        of_connector
+            .all(is_too_new)
+            .then(|| FaultKind::UnpublishedConnector {
+                jar: (*first).to_owned(),
+            })
+    });
+    faults.collect()
+}
+
+/// 1.20 for `flink-connector-kafka_2.12-1.20.1.jar`. `None` for the version of a connector: `3.4.0-1.20`.
+fn flink_release(jar: &str, artifact: &str) -> Option<(u32, u32)> {
+    let (_, rest) = jar.strip_suffix(".jar")?.split_once(artifact)?;
+    let (_, version) = rest.split_once('-')?;
+    minor_release(version).filter(|(major, _)| *major <= 2 && !version.contains('-'))
+}
+
+/// The word of the last stage that a fault is about, or else the line with `FROM`.
+fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
+    let word = match fault {
+        FaultKind::AbsentPlugin { jar, .. }
+        | FaultKind::OldConnector { jar, .. }
+        | FaultKind::ThinConnector { jar }
+        | FaultKind::UnpublishedConnector { jar } => artifact_of(jar),
+        FaultKind::FailingBuild(ImageFault::ExistingUser { program }) => program,
+        FaultKind::FailingBuild(ImageFault::MissingPip) => "pip",
+        FaultKind::FailingBuild(ImageFault::ShellInCopy) => "||",
+        _ => "\n",
+    };
+
+    let lines = || line_spans(text).map(|place| (place, &text[place.start..place.end]));
+    let starts_stage = |line: &str| {
+        line.split_whitespace()
+            .next()
+            .is_some_and(|word| word.eq_ignore_ascii_case("FROM"))
+    };
+    let (from, _) = lines().filter(|(_, line)| starts_stage(line)).last()?;
+    let mut commands = lines()
+        .filter(|(place, line)| place.start > from.start && !line.trim_start().starts_with('#'));
+    let start = commands.find_map(|(place, line)| {
+        let is_other_command = line.contains("mkdir") && !line.contains(".jar")
+            || word == "pip" && !contains_any(line, &["pip ", "pip3 "])
+            || word == "||" && !line.contains("COPY");
+        Some(place.start + line.find(word).filter(|_| !is_other_command)?)
+    });
+    Some(start.map_or(from, |start| Span::new(start, start + word.len())))
+}
+
+/// `flink-s3-fs-hadoop` for `flink-s3-fs-hadoop-1.20.1.jar`. A variable can stand for the rest.
+fn artifact_of(jar: &str) -> &str {
+    let mut ends = jar.match_indices(['-', '_']).map(|(end, _)| end);
+    let end = ends.find(|end| jar[end + 1..].starts_with(|c: char| c.is_ascii_digit()));
+    &jar[..end.unwrap_or(jar.len())]
+}
+
+/// Any argument of a command can be a password. So a report only shows the base, the names of the instructions, and
+/// the words that the faults are about.
+pub(super) fn dockerfile_secrets(text: &str, faults: &[ContainerFault]) -> Vec<Span> {
+    const SHOWN_WORDS: [&str; 7] = ["ADD ", "ARG ", "COPY ", "ENV ", "RUN ", "USER ", "WORKDIR "];
+
+    let mut marked: Vec<Span> = faults.iter().map(|fault| fault.place).collect();
+    marked.sort_by_key(|place| place.start);
+
+    let mut hidden = Vec::new();
+    for place in line_spans(text).filter(|place| !text[place.start..].starts_with("FROM ")) {
+        let word = SHOWN_WORDS
+            .iter()
+            .find(|word| text[place.start..].starts_with(*word));
+        let mut start = place.start + word.map_or(0, |word| word.len());
+        for mark in marked
+            .iter()
+            .filter(|mark| (place.start..place.end).contains(&mark.start))
+        {
+            hidden.push(Span::new(start, mark.start.max(start)));
+            start = mark.end.max(start);
+        }
+        hidden.push(Span::new(start, place.end));
+    }
+    hidden.retain(|place| !place.is_empty());
+    hidden
+}

@@ -1,0 +1,114 @@
+//! MA027: a Dockerfile that is based on Flink's image cannot be built as it is written.
+
+use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::{FaultKind, ImageFault};
+use crate::report::Severity;
+
+pub(super) static RULE: Rule = Rule {
+    id: "MA027",
+    name: "failing-dockerfile",
+    severity: Severity::Warning,
+    summary: "A step of a Dockerfile that is based on Flink's image fails",
+    explain: "\
+## What it checks
+The last stage of each Dockerfile that `--recursive` finds:
+
+- It downloads a connector from Maven Central in a version that does not exist. Kafka's connector has had versions of its own
+  since Flink 1.18, and those for JDBC, Elasticsearch and several others since 1.17.
+- The tag of Flink's image does not exist, the Dockerfile adds the user `flink` again, calls pip without installing it, or has
+  `|| true` in a `COPY`. If a compose file builds the Dockerfile, MA020 reports these mistakes there.
+
+The rule is silent about a Dockerfile with `{{`, with a name such as `Dockerfile.old`, or with an `ARG` that has no default.
+If the project gives any build an argument, it is silent about each Dockerfile with `ARG`.
+
+## Why it matters
+The build fails. Without `--fail`, curl saves the error page as the jar: the build then succeeds, and the jobs fail.
+
+## Example
+```dockerfile
+FROM flink:1.20.1
+RUN wget -P lib https://repo1.maven.org/maven2/org/apache/flink/flink-sql-connector-kafka/1.20.1/flink-sql-connector-kafka-1.20.1.jar
+```
+
+## Fix
+Replace both `1.20.1` in the address by the version of a connector for Flink 1.20: `3.4.0-1.20`.
+
+## Flink versions
+All.",
+    check: Check::Config(check),
+};
+
+fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        let (message, help) = match &fault.kind {
+            FaultKind::FailingBuild(fault) => image_message_and_help(fault, "Docker"),
+            FaultKind::UnpublishedConnector { jar } => (
+                format!("Maven Central has no {jar}: the download fails"),
+                "use a version of the form CONNECTOR-FLINK, such as 3.2.0-1.19; https://flink.apache.org/downloads/ lists them".to_owned(),
+            ),
+            _ => continue,
+        };
+        findings
+            .at(Severity::Warning, fault.place, message)
+            .help(help);
+    }
+}
+
+const PYFLINK_HELP: &str = "install `apache-flink` instead, in the version of Flink in the image";
+
+/// `program` builds the image.
+pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (String, String) {
+    match fault {
+        ImageFault::NoBase { path } => (
+            format!("{path} has no `FROM`: {program} cannot build the image"),
+            "begin the Dockerfile with `FROM` and the image of Flink".to_owned(),
+        ),
+        ImageFault::MissingContext { directory } => (
+            format!(
+                "the directory {directory} does not exist: {program} cannot build the image"
+            ),
+            "name the directory with the Dockerfile".to_owned(),
+        ),
+        ImageFault::MissingDockerfile { path } => (
+            format!("{path} does not exist: {program} cannot build the image"),
+            "correct `dockerfile`, whose path begins in the directory `context`".to_owned(),
+        ),
+        ImageFault::MissingCopy { source } => (
+            format!(
+                "the Dockerfile copies {source}, which does not exist: {program} cannot build the image"
+            ),
+            "add the file; or correct the path, which begins in the directory `context` and cannot leave it"
+                .to_owned(),
+        ),
+        ImageFault::ShellInCopy => (
+            format!("a `COPY` in the Dockerfile has `||`, which Docker takes for a file: {program} cannot build the image"),
+            "end the line behind its target, or delete it if the source does not exist".to_owned(),
+        ),
+        ImageFault::ExistingUser { program: command } => (
+            format!(
+                "the Dockerfile adds flink with {command}, but Flink's image has this name already: {program} cannot build the image"
+            ),
+            "delete the commands that add the user and the group flink".to_owned(),
+        ),
+        ImageFault::MissingPip => (
+            format!("the Dockerfile calls pip, but Flink's image has no Python: {program} cannot build the image"),
+            "install python3 and python3-pip with apt-get before that command, as root".to_owned(),
+        ),
+        ImageFault::NoSuchPyflink => (
+            format!("the Dockerfile installs a version of `pyflink` that PyPI does not have: {program} cannot build the image"),
+            PYFLINK_HELP.to_owned(),
+        ),
+        ImageFault::OtherPyflink => (
+            "the Dockerfile installs `pyflink`, which is another project on PyPI: Python does not get PyFlink".to_owned(),
+            PYFLINK_HELP.to_owned(),
+        ),
+        ImageFault::UnpublishedTag { image, part } => (
+            format!("the Flink project does not publish `{image}`: Docker cannot pull the image"),
+            format!("remove -{part} from the tag, or use a Flink version that supports it"),
+        ),
+        ImageFault::UnpublishedRelease { image, last } => (
+            format!("the Flink project does not publish `{image}`: Docker cannot pull the image"),
+            format!("use {last}, the last release of this Flink version"),
+        ),
+    }
+}
