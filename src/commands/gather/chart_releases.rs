@@ -21,9 +21,9 @@ const MOST_CHARTS: usize = 50;
 
 /// A file for `helm install --values`.
 pub(super) struct ChartRelease {
-    /// It has the name under which the search finds it.
+    /// The file, named by its path in the search: `./chart/values-prod.yaml`.
     pub(super) values: Source,
-    /// The files that the same release can have, too.
+    /// Other files that the same `helm install` can get, such as `values-common.yaml`.
     pub(super) companions: Vec<Source>,
 }
 
@@ -31,7 +31,7 @@ pub(super) struct ChartRelease {
 struct Candidate<'a> {
     source: &'a Source,
     searched_path: PathBuf,
-    /// Its path without the directories that it shares with the chart.
+    /// The path below the directory that also contains the chart: `sites/prod/values.yaml`.
     own_path: &'a Path,
     keys: Vec<String>,
 }

@@ -25,7 +25,8 @@ use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Each template with a configuration searches all that a release prints. This limits the sum for one chart.
+/// fctl reads the whole rendered text again for each template with a configuration. Once the
+/// releases of a chart need more bytes than this, the remaining releases are not checked.
 const MOST_SEARCHED_BYTES: usize = 5_000_000;
 
 /// A chart that fctl could render, and that configures or starts Flink.

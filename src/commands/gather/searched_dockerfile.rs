@@ -28,7 +28,8 @@ pub(crate) fn is_searched_dockerfile(file: &ConfigFile) -> bool {
         && !is_yaml(Path::new(&file.given))
 }
 
-/// `None` if the Dockerfile has no fault, or if a finding in another file covers it.
+/// `None` if the Dockerfile has no fault, may not be built as it is written, or if a finding in
+/// another file covers the fault.
 pub(super) fn load(
     text: &FileText<'_>,
     args: &TargetArgs,

@@ -157,7 +157,7 @@ fn check_paths(args: &Validate, style: Style, host: &mut Host<'_>) -> Result<Tot
     }
     read_stdin(&mut files, args, host, &mut total)?;
 
-    // Few Dockerfiles appear in the report.
+    // A Dockerfile without findings is not listed, so it must not change the layout of the report.
     let file_count = files
         .iter()
         .filter(|input| !gather::is_searched_dockerfile(&input.file))

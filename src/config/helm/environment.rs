@@ -1,4 +1,4 @@
-//! Tells from the path of a file with values whether it describes a release by itself.
+//! Tells from the path of a file with values which other files it can be combined with.
 
 use std::path::Path;
 

@@ -23,7 +23,7 @@ pub fn build_failure(image: &BuiltImage) -> Option<FaultKind> {
         })
 }
 
-/// All such reasons, those that end the build first.
+/// Each reason why the build or the jobs of an image fail. Those that end the build come first.
 pub(super) fn build_failures(image: &BuiltImage) -> Vec<FaultKind> {
     let Some(base) = official_version(&image.base) else {
         return Vec::new();

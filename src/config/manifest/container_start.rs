@@ -25,7 +25,7 @@ const SCRIPTS: [&str; 5] = [
     "sql-gateway.sh",
 ];
 
-/// Ends the help for a SQL gateway. This option has no default.
+/// Ends the help for a SQL gateway. Without this option, the gateway exits at once.
 const GATEWAY_HINT: &str =
     "; the gateway only starts if `sql-gateway.endpoint.rest.address` is set";
 

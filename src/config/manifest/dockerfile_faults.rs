@@ -43,7 +43,7 @@ fn unpublished_connectors(image: &BuiltImage) -> Vec<FaultKind> {
         "repo.maven.apache.org/maven2/org/apache/flink/",
     ];
 
-    // A branch need not run.
+    // `echo` downloads nothing, and a command behind `then` or `else` may never run.
     let is_skipped = |step: &str| {
         ["echo ", "else ", "then "]
             .iter()

@@ -182,7 +182,7 @@ impl Manifest {
         self.add_file_faults("invalid template", vec![fault], text);
     }
 
-    /// A Dockerfile has nothing but faults.
+    /// A manifest without options, through which the rules get the faults of a Dockerfile.
     pub fn of_dockerfile(
         faults: Vec<ContainerFault>,
         text: &str,
