@@ -39,13 +39,24 @@ pub struct BuiltImage {
     pub entrypoint: Option<String>,
     /// The text of the last `CMD`.
     pub command: Option<String>,
-    /// The last `USER`.
-    pub user: Option<String>,
+    /// Each `USER`, with the number of required steps before it.
+    user_changes: Vec<(usize, String)>,
     /// The working directory.
     pub directory: String,
 }
 
 impl BuiltImage {
+    /// The `USER` of the required step with this index. `None` for the user of the base.
+    pub fn user_of_step(&self, index: usize) -> Option<&str> {
+        let change = self.user_changes.iter().rfind(|(first, _)| *first <= index);
+        change.map(|(_, user)| user.as_str())
+    }
+
+    /// The user with which its containers start. `None` for the user of the base.
+    pub fn last_user(&self) -> Option<&str> {
+        self.user_of_step(usize::MAX)
+    }
+
     /// True if a command writes into Flink's `flink-conf.yaml`, and none mentions `config.yaml`.
     pub fn writes_only_old_file(&self) -> bool {
         let mut lines = self.other_lines.iter();
@@ -245,15 +256,22 @@ impl Stage {
                 for command in commands.filter(|command| !command.is_empty()) {
                     self.add_step(filled_in(command, &self.variables));
                 }
-                if !rest.contains([';', '|']) && self.step_bytes <= MOST_STEP_BYTES {
-                    let commands = rest.split("&&").map(str::trim);
-                    let steps = commands.map(|command| filled_in(command, &self.variables));
+                if self.step_bytes <= MOST_STEP_BYTES {
+                    let steps = required_commands(rest)
+                        .into_iter()
+                        .map(|command| filled_in(command, &self.variables));
                     self.image.required_steps.extend(steps);
                 }
             }
             "ENTRYPOINT" => self.image.entrypoint = Some(rest.to_owned()),
             "CMD" => self.image.command = Some(rest.to_owned()),
-            "USER" => self.image.user = Some(filled_in(rest, &self.variables)),
+            "USER" => {
+                // Linux allows 32 characters for a user, and as many for a group.
+                let user = filled_in(rest, &self.variables).chars().take(65).collect();
+                self.image
+                    .user_changes
+                    .push((self.image.required_steps.len(), user));
+            }
             _ => {}
         }
         self.image.other_lines.push(rest.to_owned());
@@ -297,6 +315,50 @@ impl Stage {
         let directory = self.image.directory.trim_end_matches('/');
         format!("{directory}/{}", path.trim_start_matches("./"))
     }
+}
+
+/// The commands of a `RUN` that always run as they are written, and whose failure ends the build.
+fn required_commands(line: &str) -> Vec<&str> {
+    let Some(separator) = stopping_separator(line) else {
+        return Vec::new();
+    };
+
+    // A separator between quotes does not end a command.
+    let is_whole = |command: &&str| {
+        ['"', '\'']
+            .iter()
+            .all(|quote| command.matches(*quote).count().is_multiple_of(2))
+    };
+    let mut commands: Vec<&str> = line
+        .split(separator)
+        .map(str::trim)
+        .take_while(is_whole)
+        .collect();
+
+    // The shell's own variables hide those of `ENV` and `ARG`.
+    let sets_variable = commands.iter().any(|command| {
+        command
+            .trim_start_matches("export ")
+            .split(' ')
+            .all(|word| word.contains('='))
+    });
+    commands.retain(|command| !command.is_empty() && (!sets_variable || !command.contains('$')));
+    commands
+}
+
+/// What stands between the commands of a `RUN`, if each of them runs and its failure ends the build.
+fn stopping_separator(line: &str) -> Option<&'static str> {
+    const CONTROL_WORDS: [&str; 7] = ["+e", "case", "do", "exit", "then", "trap", "{"];
+
+    if !line.contains([';', '|']) {
+        return Some("&&");
+    }
+    let is_plain_list = line.starts_with("set -e")
+        && !line.contains(['&', '|', '#', '('])
+        && !line
+            .split([' ', '\t', ';'])
+            .any(|word| CONTROL_WORDS.contains(&word));
+    is_plain_list.then_some(";")
 }
 
 /// `1.18.1` for `flink-1.18.1-bin-scala_2.12.tgz` or the directory `flink-1.18.1`. Other files of a project

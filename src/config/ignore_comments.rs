@@ -40,15 +40,12 @@ impl IgnoreComments {
 
         // The comments from this index on stand alone, and reach the next line with content.
         let mut first_waiting = 0;
+        // An instruction of a Dockerfile counts as one line.
+        let mut instruction_start = None;
         for line in line_spans(text) {
             let line_text = &text[line.start..line.end];
             let trimmed = line_text.trim_start();
             let has_content = !trimmed.is_empty() && !trimmed.starts_with('#');
-            if has_content {
-                for comment in &mut comments.for_lines[first_waiting..] {
-                    comment.reach = line;
-                }
-            }
 
             if let Some(parsed) = parse(line_text) {
                 let comment = IgnoreComment {
@@ -62,7 +59,18 @@ impl IgnoreComments {
                 };
                 comments.add(comment, parsed.is_for_file);
             }
-            if has_content {
+
+            let is_instruction = instruction_start.is_some()
+                || LONG_INSTRUCTIONS
+                    .iter()
+                    .any(|word| line_text.starts_with(word));
+            if is_instruction && line_text.trim_end().ends_with('\\') {
+                instruction_start.get_or_insert(line.start);
+            } else if has_content {
+                let start = instruction_start.take().unwrap_or(line.start);
+                for comment in &mut comments.for_lines[first_waiting..] {
+                    comment.reach = Span::new(start, line.end);
+                }
                 first_waiting = comments.for_lines.len();
             }
         }
@@ -109,6 +117,8 @@ impl IgnoreComment {
         self.reach
     }
 }
+
+const LONG_INSTRUCTIONS: [&str; 4] = ["ADD ", "COPY ", "ENV ", "RUN "];
 
 const MARK: &str = "fctl:";
 

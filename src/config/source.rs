@@ -233,6 +233,25 @@ impl Text {
         is_of_helper(span).then(|| first_words.find(|word| !is_of_helper(*word)))?
     }
 
+    /// For a part of a rendered text such as `"{{ .Values.a }}"`, which begins in a template: the index
+    /// of the file with its first value, and the place there.
+    pub fn inserted_value(&self, span: Span) -> Option<(usize, Span)> {
+        let Rendering { text, files, .. } = self.rendering.as_deref()?;
+        let is_in_template =
+            |(index, _): &(usize, Span)| files.joined_files[*index].name.contains("templates/");
+        let in_line = Span::new(
+            span.start,
+            span.end.min(self.line_at(span.start).end).max(span.start),
+        );
+
+        let mut places = text.origins(in_line).filter_map(|origin| {
+            let [start, end] = [origin.start, origin.end].map(|at| floor_boundary(&files.text, at));
+            files.place_in_file(Span::new(start, end))
+        });
+        places.next().filter(is_in_template)?;
+        places.find(|place| !is_in_template(place))
+    }
+
     /// For a rendered text, the joined files and the place in them.
     fn origin(&self, span: Span) -> Option<(&Source, Span)> {
         let rendering = self.rendering.as_ref()?;

@@ -149,6 +149,8 @@ pub struct Diagnostic {
     pub fix: Option<Fix>,
 }
 
+const INSERTED_VALUE: &str = "the value comes from here";
+
 impl Diagnostic {
     /// Replaces places in a joined text by those in its files, the first of which is `first_file`.
     pub fn move_into_files(&mut self, joined: &Source, first_file: FileId) {
@@ -166,6 +168,10 @@ impl Diagnostic {
             });
         }
 
+        let value = self
+            .site
+            .span()
+            .and_then(|span| joined.inserted_value(span));
         let sites = self.related.iter_mut().map(|label| &mut label.site);
         for site in sites.chain([&mut self.site]) {
             let place = site.span().and_then(|span| joined.place_in_file(span));
@@ -174,6 +180,25 @@ impl Diagnostic {
                 *span = place.map(|(_, own_span)| own_span);
             }
         }
+
+        self.related.extend(value.map(|(index, span)| Label {
+            site: FindingLocation::File {
+                file: first_file + index,
+                span: Some(span),
+            },
+            note: INSERTED_VALUE.to_owned(),
+        }));
+    }
+
+    /// Where an ignore comment for this finding can stand: at its own place, and at the value that a
+    /// template inserts there.
+    pub fn places_for_comments(&self) -> impl Iterator<Item = (FileId, Option<Span>)> {
+        let values = self
+            .related
+            .iter()
+            .filter(|label| label.note == INSERTED_VALUE);
+        let sites = std::iter::once(&self.site).chain(values.map(|label| &label.site));
+        sites.filter_map(FindingLocation::in_file)
     }
 }
 

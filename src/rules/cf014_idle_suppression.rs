@@ -5,6 +5,7 @@ use super::rule::RuleFilter;
 use super::{Check, Findings, RULES, Rule, Subject, find, nearest};
 use crate::config::ignore_comments::{IgnoreComment, IgnoreComments};
 use crate::config::{Load, Span};
+use crate::flink::target::Completeness;
 use crate::report::{Diagnostic, Severity};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +18,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 Comments `# fctl: ignore[RULE]` and `# fctl: ignore-file[RULE]`: whether they name a rule, whether that rule exists,
 and whether it found something there. The last check is only made for rules that ran, and only in a file that Flink
-loads: not in one that this Flink version does not read, and not in a broken one.
+loads: not in one that this Flink version does not read, and not in a broken one. It is not made in a part of a
+configuration either, such as one file with values: the comment may be needed once the files are merged.
 
 ## Why it matters
 A comment that is no longer needed hides the next mistake on that line. A comment with a typing error hides nothing.
@@ -50,7 +52,9 @@ fn check(subject: &Subject<'_>, ran: RuleFilter<'_>, found: &mut Vec<Diagnostic>
         return;
     }
 
-    let can_judge = |rule: &Rule| subject.config.load == Load::Ok && ran(rule);
+    // With the other parts of a configuration, or with other values, a rule can find more.
+    let is_whole = subject.target.completeness != Completeness::Part;
+    let can_judge = |rule: &Rule| is_whole && subject.config.load == Load::Ok && ran(rule);
     let unused = unused_comments(subject, &can_judge, found);
     found.retain(|finding| !is_ignored(comments, subject.file, finding));
     if ran(&RULE) {

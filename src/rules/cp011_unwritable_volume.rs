@@ -20,8 +20,9 @@ reports a directory
 - on a named volume, if the image has no directory at the place of the volume,
 - in a directory beside the compose file that does not exist.
 
-An image that the compose file builds `FROM flink` counts, too, if it keeps the entry point. `USER root` and `user: root` do not
-help: the start script changes to the user `flink`. From Flink 1.13 on, it does so for each `command`, so `chown` fails there.
+An image that the compose file builds `FROM flink` counts, too, if it keeps the entry point. Up to Flink 2.1, `USER root` and
+`user: root` do not help: the start script changes to the user `flink`. From Flink 1.13 on, it does so for each `command`, so
+`chown` fails there. From Flink 2.2 on, root stays root, and the rule is silent for that user.
 
 The rule is silent if another program than Flink mounts the same volume, or if a script, a Makefile or a Dockerfile changes an
 owner or permissions and names the directory.

@@ -5,8 +5,8 @@ use crate::report::{Diagnostic, FileId};
 
 /// True if a comment of this file ignores the finding.
 pub fn is_ignored(comments: &IgnoreComments, file: FileId, finding: &Diagnostic) -> bool {
-    let location = finding.site.in_file();
-    let Some((_, span)) = location.filter(|(own_file, _)| *own_file == file) else {
+    let mut places = finding.places_for_comments();
+    let Some((_, span)) = places.find(|(own_file, _)| *own_file == file) else {
         return false;
     };
     if [finding.rule, finding.name]

@@ -2,9 +2,11 @@
 
 use super::keys::{is_critical, is_in_effect_anyway, rename};
 use super::nearest::nearest;
+use super::subject::is_placeholder;
 use super::{Findings, Subject};
 use crate::config::{Entry, Span};
-use crate::flink::catalogue::SimilarKey;
+use crate::flink::catalogue::{SimilarKey, find_option};
+use crate::flink::convert::check_value;
 use crate::flink::options;
 use crate::flink::same_value::have_same_value;
 use crate::flink::target::Deployment;
@@ -158,6 +160,11 @@ fn advice(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey, is_set: boo
         );
     }
 
+    if has_unfit_value(subject, entry, key) {
+        return format!(
+            "delete this line, or write `{key}` with another value: `fctl explain {key}` shows its type"
+        );
+    }
     // Only the end of the names is similar, as for `source.idle.timeout`.
     if !is_critical(key) && !begins_like(&entry.key, similar_to) {
         return format!(
@@ -171,6 +178,13 @@ fn advice(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey, is_set: boo
             "correct the name: the most similar option is `{similar_to}`; in Flink {version} it is called `{key}`"
         )
     }
+}
+
+/// True if Flink would refuse the value of an entry for the option `key`.
+fn has_unfit_value(subject: &Subject<'_>, entry: &Entry, key: &str) -> bool {
+    let (version, reader) = (subject.version(), subject.target.reader);
+    let spec = find_option(key, version).filter(|_| !is_placeholder(&entry.text()));
+    spec.is_some_and(|spec| check_value(&spec, &entry.raw, version, reader).is_err())
 }
 
 /// True if the first parts of two keys are equal, apart from typing errors.

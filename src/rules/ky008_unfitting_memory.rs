@@ -150,7 +150,10 @@ fn report_misfit(
         .and_then(|option| Some((option, least_total(subject, process, &config, option)?)));
     let total_text = total.map(|(option, size)| {
         let name = written_name(subject, option);
-        format!("set `{name}: {size}m` or more")
+        format!(
+            "set `{name}: {size}m` or more{}",
+            limit_text(subject, process, &config, option, size)
+        )
     });
     let sizes_text = all_sizes_text(subject);
     // Another file can set the sizes that are missing here.
@@ -184,6 +187,32 @@ fn report_misfit(
     let finding = finding.help(format!("{advice}{sizes_text}"));
     if is_size_missing {
         finding.rests_on_missing();
+    }
+}
+
+/// ` (with a memory limit of at least 704 MiB)`, if the process needs that with the new size.
+fn limit_text(
+    subject: &Subject<'_>,
+    process: Process,
+    config: &Config,
+    option: &str,
+    size_mb: u32,
+) -> String {
+    let mut changed = config.clone();
+    changed.overlay(option, &format!("{size_mb}m"));
+    let total_mb = process.total_mb(&changed, subject).unwrap_or(size_mb);
+
+    let containers = subject
+        .target
+        .started
+        .processes
+        .iter()
+        .filter(|container| Process::of(container) == process);
+    let mut limits = containers.filter_map(|container| container.memory_limit.as_ref());
+    if limits.any(|limit| limit.bytes < u64::from(total_mb) << 20) {
+        format!(" (with a memory limit of at least {total_mb} MiB)")
+    } else {
+        String::new()
     }
 }
 
@@ -415,5 +444,8 @@ fn total_line(subject: &Subject<'_>, process: Process) -> Option<String> {
     } else {
         least_total(subject, process, &config, &option)?
     };
-    Some(format!("`{option}: {total}m`"))
+    Some(format!(
+        "`{option}: {total}m`{}",
+        limit_text(subject, process, &config, &option, total)
+    ))
 }

@@ -36,7 +36,9 @@ Templates and placeholders are left out, and so is what a patch of kustomize can
 The custom resource definition (CRD) of the operator allows only certain words. `kubectl apply` fails for any other, and
 an older version of the object stays in use. fctl checks everything else as if the right word were there.
 
-The CRD of each operator version allows more Flink versions. fctl reports only versions that none of them allows.
+The CRD of each operator version allows more Flink versions. A version that none of them allows is an error. With
+`--recursive`, a version is a warning if it is too new for the operator that the project installs. fctl reads that from the
+address of its chart, such as `https://downloads.apache.org/flink/flink-kubernetes-operator-1.9.0/`.
 
 ## Example
 ```yaml
@@ -69,6 +71,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         report_word(&refused, findings);
     }
 
+    check_operator_version(subject, findings);
     check_port_names(subject, findings);
 
     let notes = subject.config.notes.iter();
@@ -81,6 +84,45 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             )
             .help("delete the `|` or the quotes, so that each option is a key of a map");
     }
+}
+
+/// Values of `flinkVersion`, each with the first operator whose CRD allows it.
+const FIRST_OPERATORS: [(&str, (u32, u32)); 7] = [
+    ("v1_17", (1, 4)),
+    ("v1_18", (1, 6)),
+    ("v1_19", (1, 7)),
+    ("v1_20", (1, 10)),
+    ("v2_0", (1, 11)),
+    ("v2_1", (1, 13)),
+    ("v2_2", (1, 13)),
+];
+
+fn check_operator_version(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let object = subject
+        .target
+        .object
+        .as_deref()
+        .filter(|object| !object.is_of_emr);
+    let field = object.and_then(|object| object.flink_version.as_ref());
+    let (Some(field), Some(((major, minor), file))) =
+        (field, &subject.target.started.installed_operator)
+    else {
+        return;
+    };
+    let mut too_new = FIRST_OPERATORS
+        .iter()
+        .filter(|(_, first)| *first > (*major, *minor));
+    let Some((word, (first_major, first_minor))) = too_new.find(|(word, _)| *word == field.text)
+    else {
+        return;
+    };
+
+    let message = format!(
+        "{file} installs operator {major}.{minor}, which does not accept `{word}`: the API server refuses the object"
+    );
+    findings.at(Severity::Warning, field.span, message).key("spec.flinkVersion").help(format!(
+        "install operator {first_major}.{first_minor} or later, and replace its CRDs: `helm upgrade` keeps the old ones"
+    ));
 }
 
 fn check_port_names(subject: &Subject<'_>, findings: &mut Findings<'_>) {

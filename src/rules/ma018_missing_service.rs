@@ -160,13 +160,13 @@ fn help_text(fault: &ServiceFault) -> String {
             "give the JobManager's pod a label of its own, and add it to the `selector` of the Service".to_owned()
         }
         ServiceFault::MissingPorts { ports, .. } => {
-            format!("add {} to the Service", ports_text(ports))
+            format!("add {} to the Service; each of its ports needs a `name`", ports_text(ports))
         }
         ServiceFault::RandomBlobPort { has_port: true, .. } => {
             "set `blob.server.port: 6124`".to_owned()
         }
         ServiceFault::RandomBlobPort { .. } => {
-            "set `blob.server.port: 6124`, and add port 6124 to the Service".to_owned()
+            "set `blob.server.port: 6124`, and add port 6124 to the Service; each of its ports needs a `name`".to_owned()
         }
     }
 }

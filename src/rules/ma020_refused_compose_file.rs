@@ -68,7 +68,13 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let FaultKind::RefusedFile(refusal) = &fault.kind else {
             continue;
         };
-        let (message, help) = message_and_help(refusal);
+        let (message, mut help) = message_and_help(refusal);
+        if matches!(refusal, Refusal::DoubleKey { .. })
+            && follows_disabled_key(subject, fault.place.start)
+        {
+            "remove the `#` in the line above, or comment out all lines that belong to it"
+                .clone_into(&mut help);
+        }
         let severity = match refusal {
             // People can start only some of the services, and `flink run` brings a PyFlink of its own.
             Refusal::SharedPort { .. } | Refusal::Image(ImageFault::OtherPyflink) => {
@@ -81,6 +87,26 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .also(fault.other_places.iter().copied(), "the same here")
             .help(help);
     }
+}
+
+/// True if the line above a key is a comment such as `# kafka:` that is indented less.
+fn follows_disabled_key(subject: &Subject<'_>, key_start: usize) -> bool {
+    let source = subject.source;
+    let line_start = source.line_at(key_start).start;
+    let above = source
+        .slice(source.line_at(line_start.saturating_sub(1)))
+        .trim_end();
+    let name = above.trim_start_matches([' ', '#']);
+
+    // People write the `#` with or without a blank behind it.
+    let indent = above
+        .replacen("# ", "#", 1)
+        .len()
+        .saturating_sub(name.len() + 1);
+    above.trim_start().starts_with('#')
+        && name.ends_with(':')
+        && !name.contains(' ')
+        && indent < key_start - line_start
 }
 
 fn message_and_help(refusal: &Refusal) -> (String, String) {

@@ -1,7 +1,7 @@
 //! MA027: a Dockerfile that is based on Flink's image cannot be built as it is written.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, ImageFault};
+use crate::config::manifest::{FaultKind, ImageFault, ImageVersion};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -11,15 +11,18 @@ pub(super) static RULE: Rule = Rule {
     summary: "A step of a Dockerfile that is based on Flink's image fails",
     explain: "\
 ## What it checks
-The last stage of each Dockerfile that `--recursive` finds:
+The last stage of each Dockerfile that you name, or that `--recursive` finds:
 
 - It downloads a connector from Maven Central in a version that does not exist. Kafka's connector has had versions of its own
   since Flink 1.18, and those for JDBC, Elasticsearch and several others since 1.17.
+- It calls apt as the user `flink`. From Flink 2.2 on, and so with `latest`, that is the user of the image itself.
+- It calls `pip install` for the Python of Ubuntu. From Flink 2.2 on, the images have Ubuntu 24.04, where pip then fails with
+  `externally-managed-environment`.
 - The tag of Flink's image does not exist, the Dockerfile adds the user `flink` again, calls pip without installing it, or has
   `|| true` in a `COPY`. If a compose file builds the Dockerfile, MA020 reports these mistakes there.
 
-The rule is silent about a Dockerfile with `{{`, with a name such as `Dockerfile.old`, or with an `ARG` that has no default.
-If the project gives any build an argument, it is silent about each Dockerfile with `ARG`.
+The rule does not check a Dockerfile with `{{`, or with an `ARG` that has no default. A search also leaves out names such as
+`Dockerfile.old`, and each Dockerfile with `ARG` if the project gives any build an argument.
 
 ## Why it matters
 The build fails. Without `--fail`, curl saves the error page as the jar: the build then succeeds, and the jobs fail.
@@ -46,11 +49,34 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 format!("Maven Central has no {jar}: the download fails"),
                 "use a version of the form CONNECTOR-FLINK, such as 3.2.0-1.19; https://flink.apache.org/downloads/ lists them".to_owned(),
             ),
+            FaultKind::AptWithoutRoot { base } => (
+                format!(
+                    "apt needs root, but {} sets the user flink: Docker cannot build the image",
+                    base.as_ref().map_or_else(|| "an earlier line".to_owned(), |base| format!("the base `{base}`"))
+                ),
+                "write `USER root` before this command, and `USER flink` after the last one that needs root".to_owned(),
+            ),
+            FaultKind::ManagedPython { base } => (
+                format!("pip refuses to install into Ubuntu's Python in `{base}`: Docker cannot build the image"),
+                "install python3-venv, run `python3 -m venv /opt/venv`, set `ENV PATH=/opt/venv/bin:$PATH` and then call pip, all as root".to_owned(),
+            ),
             _ => continue,
         };
         findings
             .at(Severity::Warning, fault.place, message)
-            .help(help);
+            .help(version_hint_text(&fault.kind).to_owned() + &help);
+    }
+}
+
+/// The beginning of the help for a base such as `flink:latest`. The Dockerfile probably worked with an older one.
+fn version_hint_text(fault: &FaultKind) -> &'static str {
+    match fault {
+        FaultKind::AptWithoutRoot { base: Some(base) } | FaultKind::ManagedPython { base }
+            if ImageVersion::of(base).is_some_and(|image| image.is_latest()) =>
+        {
+            "name your jobs' Flink version in `FROM`; from 2.2 on, also "
+        }
+        _ => "",
     }
 }
 

@@ -81,7 +81,7 @@ pub(super) fn report_missing_files(subject: &Subject<'_>, findings: &mut Finding
             Some((
                 fault,
                 message,
-                "add this file to the `items`, or correct the `subPath`",
+                "correct the `subPath`, or add an item with this `path` and a `key` of the ConfigMap",
             ))
         }
         _ => None,

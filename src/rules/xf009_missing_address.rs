@@ -78,7 +78,7 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 "this TaskManager has no address of the JobManager and calls itself: it never registers".to_owned(),
                 format!(
                     "set JOB_MANAGER_RPC_ADDRESS to {} in the containers of JobManager and TaskManagers",
-                    service.as_deref().unwrap_or("the JobManager's service")
+                    service.as_deref().unwrap_or_else(|| any_service_text(subject))
                 ),
             ),
             FaultKind::ActionAsAddress { action } => (
@@ -130,6 +130,15 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .key("jobmanager.rpc.address")
             .help(help)
             .also(others, "the same here");
+    }
+}
+
+/// On Kubernetes, a pod has no name that others can call, and the Service can be missing, too.
+fn any_service_text(subject: &Subject<'_>) -> &'static str {
+    if subject.target.object.is_some() {
+        "a Service that leads to the JobManager's ports 6123 and 6124,"
+    } else {
+        "the JobManager's service"
     }
 }
 

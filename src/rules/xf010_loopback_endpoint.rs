@@ -1,9 +1,10 @@
 //! XF010: Flink looks for S3 at the wrong host.
 
 use super::{Check, Findings, Rule, Subject};
+use crate::config::Entry;
 use crate::config::manifest::FaultKind;
 use crate::config::masters::is_loopback;
-use crate::flink::options::recovery_directories;
+use crate::flink::options::{STORAGE_DIR, recovery_directories};
 use crate::flink::path::Path;
 use crate::report::Severity;
 
@@ -22,6 +23,9 @@ If a compose file keeps checkpoints or HA data on MinIO, the rule also reports a
 `s3.path.style.access`. It is silent if the service can get options from `core-site.xml` or another file that fctl does not read.
 
 In each configuration, the rule reports a directory such as `s3://minio:9000/flink`, which has a server in place of the bucket.
+It also reports `s3:///flink`, which has no bucket, and `s3://my_flink`, whose bucket is not a host name. Presto's plugin can use
+a path without a bucket, so the rule is silent about that if the file names this plugin. A name with capital letters or with
+the word `bucket` counts as a placeholder.
 
 With a compose file, this is an info if the repository has jobs, but no path on S3.
 
@@ -59,6 +63,7 @@ const ENDPOINTS: [&str; 4] = [
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_missing_options(subject, findings);
     check_buckets(subject, findings);
+    check_bucket_names(subject, findings);
     check_loopback(subject, findings);
 }
 
@@ -103,6 +108,61 @@ fn check_buckets(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     findings
         .value(Severity::Warning, entry, message)
         .help("begin the path with the bucket, and name the server in the option s3.endpoint");
+}
+
+/// Reports the directories in which Java finds no host, and so no bucket.
+fn check_bucket_names(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let directories = recovery_directories(subject.config, subject.version());
+    let mut found = directories.filter_map(|entry| Some((entry, bucket_problem(subject, entry)?)));
+    let Some((entry, (problem, help))) = found.next() else {
+        return;
+    };
+
+    findings
+        .value(
+            Severity::Warning,
+            entry,
+            format!("`{}` {problem}", entry.key),
+        )
+        .also(
+            found.map(|(other, _)| other.value_span),
+            "no valid bucket either",
+        )
+        .help(help);
+}
+
+/// What is wrong with the bucket of a directory, and what to do.
+fn bucket_problem(subject: &Subject<'_>, entry: &Entry) -> Option<(&'static str, &'static str)> {
+    let is_for_ha = subject
+        .found(STORAGE_DIR)
+        .is_some_and(|own| own.key == entry.key);
+    let path = Path::parse(&entry.text()).ok()?;
+    let is_s3 = ["s3", "s3a"].contains(&path.scheme.as_deref()?);
+    if !is_s3
+        || subject.source.slice(entry.value_span).contains('$')
+        || is_for_ha && !subject.settings.ha.mode.value.is_active()
+    {
+        return None;
+    }
+
+    let Some(bucket) = path.authority else {
+        // HA008 reports this for HA data.
+        return (!is_for_ha && !subject.source.text.contains("presto")).then_some((
+            "has no bucket: Flink cannot write there, except with Presto's plugin",
+            "write exactly two slashes and then the bucket, as in s3://bucket/path",
+        ));
+    };
+
+    // `BUCKET_NAME`, `your_bucket` and `__name__` are placeholders.
+    let is_name = bucket
+        .bytes()
+        .all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b"-._".contains(&b))
+        && !bucket.contains("__")
+        && !bucket.contains("bucket");
+    (is_name && bucket.contains('_')).then_some((
+        "has a bucket with `_`, which is not valid in a host name: Flink cannot write there",
+        "use a bucket whose name has only lowercase letters, digits and hyphens",
+    ))
 }
 
 fn check_loopback(subject: &Subject<'_>, findings: &mut Findings<'_>) {

@@ -5,6 +5,7 @@ use crate::given_files::repository;
 use crate::support::fctl;
 
 const TIMEOUT: &str = "heartbeat.timeout: {{ .Values.taskManager.wait }}";
+const WITH_PORT: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  flink-conf.yaml: |\n    jobmanager.rpc.port: {{ .Values.port }}\n";
 const RIGHT: &str = "taskManager:\n  wait: 60000\n";
 const WRONG: &str = "taskManager:\n  wait: soon\n";
 
@@ -124,7 +125,6 @@ fn null_removes_a_default() {
 
 #[test]
 fn a_subchart_gets_the_releases_of_the_outer_chart() {
-    let template = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  flink-conf.yaml: |\n    jobmanager.rpc.port: {{ .Values.port }}\n";
     for is_enabled in [true, false] {
         let directory = repository(&[
             ("Chart.yaml", "name: shop"),
@@ -134,7 +134,7 @@ fn a_subchart_gets_the_releases_of_the_outer_chart() {
                 &format!("ibis: {{port: high, enabled: {is_enabled}}}"),
             ),
             ("charts/ibis/Chart.yaml", "name: ibis"),
-            ("charts/ibis/templates/map.yaml", template),
+            ("charts/ibis/templates/map.yaml", WITH_PORT),
         ]);
         let found = fctl(["validate", "-r", ".", "--format", "concise"])
             .dir(directory.path())
@@ -181,4 +181,100 @@ fn an_empty_value_between_quotes_does_not_hide_an_open_quote() {
         "kind: Job\nargs: [\"sh]\nhost: \"{{ .Values.host }}\"\nport: 1\n",
     );
     assert!(places("CF021", "", "host: ''", &[job]).starts_with(job.0));
+}
+
+#[test]
+fn an_ignore_comment_reaches_a_value_between_quotes() {
+    let option = "heartbeat.timeout: \"{{ .Values.wait }}\"";
+    assert_ne!(places("KY004", option, "wait: soon", &[]), "");
+    assert_eq!(
+        places("KY004", option, "wait: soon # fctl: ignore[KY004]", &[]),
+        ""
+    );
+}
+
+#[test]
+fn a_comment_that_the_whole_release_can_need_is_not_unused() {
+    let check = |rule: &str| {
+        let values = format!(
+            "flinkConfiguration:\n  high-availability.type: kubernetes # fctl: ignore[{rule}]\n"
+        );
+        places("CF014,HA003", "", "", &[("ibis/values-prod.yaml", &values)])
+    };
+    assert_eq!(check("HA003"), "");
+    assert_eq!(check("HA03"), "ibis/values-prod.yaml:2:38");
+}
+
+/// The results are those of Helm 4.2.
+#[test]
+fn a_condition_or_a_tag_turns_a_subchart_off() {
+    for (fields, is_on) in [
+        ("condition: tags.down", false),
+        ("condition: 'unset,tags.up,tags.down'", true),
+        ("condition: tags.up, tags: [down]", true),
+        ("tags: [down, unset]", false),
+        ("tags: [down, up]", true),
+    ] {
+        let directory = repository(&[
+            (
+                "Chart.yaml",
+                &format!("name: shop\ndependencies: [{{name: ibis, {fields}}}]"),
+            ),
+            ("values.yaml", "{ibis: {port: 6123}, tags: {}}"),
+            (
+                "values-prod.yaml",
+                "{ibis: {port: high}, tags: {up: true, down: false}}",
+            ),
+            ("charts/ibis/Chart.yaml", "name: ibis"),
+            ("charts/ibis/templates/map.yaml", WITH_PORT),
+        ]);
+        let found = fctl(["validate", "-r", "."])
+            .dir(directory.path())
+            .run()
+            .stdout;
+        assert_eq!(found.contains("KY004"), is_on, "{fields}: {found}");
+    }
+}
+
+#[test]
+fn a_template_can_include_those_of_a_library() {
+    let libraries = [
+        ("ibis/charts/a/Chart.yaml", "name: a\ntype: library"),
+        ("ibis/charts/a/values.yaml", "wait: soon"),
+        (
+            "ibis/charts/a/templates/_all.tpl",
+            r#"{{ define "wait" }}{{ .Values.a.wait }}{{ end }}{{ define "ibis.name" }}replaced{{ end }}"#,
+        ),
+        ("ibis/charts/b/Chart.yaml", "name: b\ntype: library"),
+        (
+            "ibis/charts/b/templates/_all.tpl",
+            r#"{{ define "wait" }}late{{ end }}"#,
+        ),
+    ];
+    let option = r#"heartbeat.timeout: {{ include "wait" . }}-{{ include "ibis.name" . }}"#;
+    assert!(concise("KY004", option, "", &libraries).contains("`soon-release-name-ibis`"));
+}
+
+#[test]
+fn a_release_beyond_the_limit_is_named() {
+    let names: Vec<String> = (10..=30)
+        .map(|number| format!("values-{number}.yaml"))
+        .collect();
+    let mut files: Vec<_> = names
+        .iter()
+        .map(|name| (name.as_str(), "port: 6123"))
+        .collect();
+    files.extend([
+        ("Chart.yaml", "name: ibis"),
+        ("templates/map.yaml", WITH_PORT),
+    ]);
+
+    let found = fctl(["validate", "-r", "."])
+        .dir(repository(&files).path())
+        .run()
+        .stdout;
+    assert!(
+        found.contains("values-30.yaml (its chart has too many"),
+        "{found}"
+    );
 }

@@ -1,7 +1,7 @@
-//! Dockerfiles that a search checks by themselves.
+//! Dockerfiles that fctl checks by themselves, and the user of an image.
 
 use crate::given_files::repository;
-use crate::hidden_faults::GIT;
+use crate::hidden_faults::{GIT, in_compose};
 use crate::support::fctl;
 
 const OLD_PLUGIN: &str =
@@ -128,4 +128,129 @@ fn the_lines_around_a_finding_show_no_secret() {
         output.contains("MA027") && !output.contains("tern4711"),
         "{output}"
     );
+}
+
+#[test]
+fn apt_needs_root() {
+    for (text, expected) in [
+        ("FROM flink\nRUN apt-get update", Some("2:5")),
+        (
+            "FROM flink:2.2.0\nRUN set -ex; A=b apt -y install a; ls",
+            Some("2:18"),
+        ),
+        (
+            "FROM flink:1.20\nRUN apt update\nUSER flink\nRUN apt install a",
+            Some("4:5"),
+        ),
+        (
+            "FROM flink\nUSER flink\nUSER root\nRUN apt update\nUSER flink\nRUN apt update",
+            Some("6:5"),
+        ),
+        ("FROM flink\nRUN sudo sh -c 'ls && apt update && ls'", None),
+        (
+            "FROM flink:1.20.1\nENV V=1.19.0\nRUN V=1.20.1 && cp opt/flink-s3-fs-presto-$V.jar a",
+            None,
+        ),
+        ("FROM flink:2.1.1\nRUN apt-get update", None),
+        (
+            "FROM flink\nUSER root\nRUN apt-get update\nUSER flink",
+            None,
+        ),
+        ("FROM flink\nRUN apt-get update || true", None),
+        ("FROM flink\nRUN set -e; if a; then b; apt update; fi", None),
+    ] {
+        let expected = expected.map(|place| format!("Dockerfile:{place} MA027"));
+        assert_eq!(
+            findings(&[("Dockerfile", text)]),
+            expected.as_slice(),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn pip_does_not_change_the_python_of_a_new_image() {
+    for (tag, before, option, is_refused) in [
+        ("2.2.1", "RUN pip3 --version", "", true),
+        ("latest", "COPY pip.conf /root/.pip/", "", false),
+        ("latest", "", "--user", true),
+        ("2.1.1", "", "", false),
+        ("latest", "", "--break-system-packages", false),
+        ("latest", "", "--target /a", false),
+        ("latest", "ARG PIP_BREAK_SYSTEM_PACKAGES=1", "", false),
+        (
+            "latest",
+            "RUN python3 -m venv /opt/venv\nENV PATH=/opt/venv/bin:$PATH",
+            "",
+            false,
+        ),
+    ] {
+        let text = format!(
+            "FROM flink:{tag}\nUSER root\nRUN apt install python3-pip python3-venv\n{before}\nRUN pip3 install {option} wren\n"
+        );
+        let expected = is_refused.then_some("Dockerfile:5:5 MA027");
+        assert_eq!(
+            findings(&[("Dockerfile", &text)]),
+            expected.as_slice(),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn an_ignore_comment_covers_a_whole_instruction() {
+    for (steps, count) in [
+        ("# fctl: ignore[MA027]\nRUN ls \\\n && pip install a", 0),
+        (
+            "RUN ls \\\n# fctl: ignore[MA027]\n && pip install a \\\n b",
+            0,
+        ),
+        ("# fctl: ignore[MA027]\nRUN ls \\\n a\nRUN pip install a", 1),
+    ] {
+        let text = format!("FROM flink:1.20\n{steps}\n");
+        assert_eq!(findings(&[("Dockerfile", &text)]).len(), count, "{text}");
+    }
+}
+
+#[test]
+fn a_dockerfile_can_be_named() {
+    for (text, code, expected) in [
+        (OLD_PLUGIN, 1, "MA015"),
+        ("FROM flink:1.20\nARG TARGETARCH\n", 0, "no findings"),
+        (
+            "FROM debian\n",
+            3,
+            "not based on an image of the Flink project",
+        ),
+        ("ARG TAG\nFROM flink:$TAG\n", 3, "has no default"),
+    ] {
+        let directory = repository(&[("Dockerfile", text)]);
+        let run = fctl(["validate", "Dockerfile"]).dir(directory.path()).run();
+        let output = format!("{}{}", run.stdout, run.stderr);
+        assert_eq!(run.code, code, "{output}");
+        assert!(
+            output.contains(expected) && !output.contains("not set"),
+            "{output}"
+        );
+    }
+}
+
+#[test]
+fn root_stays_root_from_flink_2_2_on() {
+    let with_volume = "command: jobmanager, volumes: ['wren:/wren'], environment: {FLINK_PROPERTIES: 'state.checkpoints.dir: file:///wren'}";
+    let with_apt = "command: [bash, -c, 'apt-get update && flink list']";
+    for (service, dockerfile, is_flink) in [
+        ("image: 'flink:2.1.1', user: root", "", true),
+        ("image: 'flink:2.2.0', user: root", "", false),
+        ("image: 'flink:2.2.0'", "", true),
+        ("build: ., user: root", "FROM flink", false),
+        ("build: .", "FROM flink:2.3.0\nUSER root", false),
+        ("build: ., user: flink", "FROM flink:2.3.0\nUSER root", true),
+    ] {
+        for (rule, fields) in [("CP011", with_volume), ("MA017", with_apt)] {
+            let compose = format!("services:\n  jobmanager: {{{service}, {fields}}}\n");
+            let found = in_compose(rule, &compose, &[("Dockerfile", dockerfile)]);
+            assert_eq!(!found.is_empty(), is_flink, "{compose}{dockerfile}");
+        }
+    }
 }

@@ -403,3 +403,42 @@ fn sizes_of_flink_1_9_are_only_infos() {
         + &with_config_map("taskmanager", "wren/flink-jobs:7", fields);
     assert_eq!(in_manifest("MA016", &manifest), ["info"]);
 }
+
+#[test]
+fn the_operator_of_the_project_is_too_old() {
+    let object = deployment("", "");
+    for (script, count) in [
+        ("URL-1.5.0", 1),
+        ("URL-1.6.0", 0),
+        ("URL-1.5.0 URL-1.10.0", 0),
+        ("# URL-1.5.0", 0),
+        ("URL-1.5.0 URL-$VERSION", 0),
+    ] {
+        let script = script.replace("URL", "https://charts.example/flink-kubernetes-operator");
+        assert_eq!(
+            severities("KY009", &[("wren.yaml", &object), ("up.sh", &script)]).len(),
+            count,
+            "{script}"
+        );
+    }
+}
+
+#[test]
+fn a_directory_on_s3_needs_a_bucket() {
+    for (directory, count) in [
+        ("s3:///wren/a", 1),
+        ("s3a:/wren/a", 1),
+        ("s3://my_wren/a", 1),
+        ("s3p:///wren/a", 0),
+        ("s3://MY_NAME/a", 0),
+        ("s3://wren/a_b", 0),
+    ] {
+        let options =
+            format!("state.checkpoints.dir: {directory}\nstate.savepoints.dir: {directory}\n");
+        assert_eq!(
+            severities("XF010", &[("flink-conf.yaml", &options)]).len(),
+            count,
+            "{directory}"
+        );
+    }
+}

@@ -3,7 +3,7 @@
 use crate::field_samples::severities;
 use crate::given_files::{repository, validate};
 use crate::hidden_faults::{GIT, in_compose, with_options};
-use crate::missing_parts::{deployment, first_help};
+use crate::missing_parts::{deployment, first_help, pod};
 use crate::support::fctl;
 
 #[test]
@@ -180,4 +180,61 @@ fn a_file_without_the_flags_for_java_17_must_not_be_mounted() {
 fn the_image_of_an_application_can_have_any_name() {
     let compose = "services:\n  jobmanager:\n    image: shop/wren\n    command: standalone-job --job-classname a.B in.txt --fromSavepoint /a\n";
     assert!(first_help("MA013", "compose.yaml", compose).contains("--fromSavepoint"));
+}
+
+#[test]
+fn a_larger_process_needs_a_larger_limit() {
+    let help = |limit| {
+        first_help(
+            "KY008",
+            "compose.yaml",
+            &with_options("jobmanager.memory.process.size: 512m", limit),
+        )
+    };
+    assert!(help("mem_limit: 640m").contains("limit of at least 704 MiB"));
+    assert!(!help("mem_limit: 704m").contains("limit"));
+}
+
+#[test]
+fn a_corrected_name_can_need_another_value() {
+    let help = |line| first_help("KY001", "flink-conf.yaml", line);
+    assert!(help("heartbeat.timeot: soon").contains("with another value"));
+    assert!(help("heartbeat.timeot: 70000").starts_with("correct the name"));
+}
+
+#[test]
+fn the_keys_of_a_disabled_service_must_not_be_merged() {
+    for (comment, advised) in [
+        ("  # broker:", "remove the `#`"),
+        ("#  broker:", "remove the `#`"),
+        ("    # build:", "merge both"),
+    ] {
+        let compose = format!(
+            "services:\n  jobmanager:\n    image: flink:1.20.1\n    command: jobmanager\n{comment}\n    image: flink:1.20.2\n"
+        );
+        assert!(
+            first_help("MA020", "compose.yaml", &compose).starts_with(advised),
+            "{comment}"
+        );
+    }
+}
+
+#[test]
+fn help_for_a_service_names_what_it_needs() {
+    let job_manager = pod("jobmanager", "flink:1.20.1", "args: [jobmanager]");
+    let task_manager = |fields: &str| {
+        pod(
+            "taskmanager",
+            "flink:1.20.1",
+            &format!("args: [taskmanager], {fields}"),
+        )
+    };
+    let without_service = format!("{job_manager}{}", task_manager(""));
+    assert!(first_help("XF009", "wren.yaml", &without_service).contains("a Service that leads"));
+
+    let with_one_port = format!(
+        "{job_manager}{}---\napiVersion: v1\nkind: Service\nmetadata: {{name: wren}}\nspec: {{selector: {{role: jobmanager}}, ports: [{{port: 8081}}]}}\n",
+        task_manager("env: [{name: JOB_MANAGER_RPC_ADDRESS, value: wren}]")
+    );
+    assert!(first_help("MA018", "wren.yaml", &with_one_port).ends_with("needs a `name`"));
 }

@@ -1,6 +1,7 @@
 //! What fctl reads from a real S3 server.
 
 use crate::fctl;
+use crate::jars::{class_path, class_path_of};
 use crate::machine::Dir;
 use crate::s3_server::{Server, forget_tokens};
 use ::fctl::cluster::storage::FileSystem;
@@ -9,6 +10,7 @@ use ::fctl::flink::s3::S3Settings;
 use ::fctl::io::apply::Remover;
 use ::fctl::io::storage::{Storage, StorageFailure, StoredEntry, Stores};
 use futures::StreamExt as _;
+use std::process::Command;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -355,4 +357,50 @@ fn the_command_reads_s3() {
     let cause = format!("127.0.0.1:{}: connection refused", server.port);
     assert!(run.stderr.contains(&cause), "{run:#?}");
     assert!(started.elapsed() < Duration::from_secs(4));
+}
+
+/// What XF010 says about buckets.
+#[test]
+#[ignore = "needs an S3 server: tests/run live"]
+fn flink_needs_a_bucket_that_is_a_host_name() {
+    let server = Server::start();
+    for (release, plugin) in [
+        ("1.13.6", "hadoop"),
+        ("2.3.0", "hadoop"),
+        ("2.3.0", "native"),
+        ("2.3.0", "presto"),
+    ] {
+        let jars = [
+            class_path(release),
+            class_path_of("flink-s3", &format!("{release}-{plugin}")),
+        ];
+        let output = Command::new("java")
+            .args([
+                "-Xmx512m",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                &jars.join(":"),
+            ])
+            .arg(concat!(
+                env!("CARGO_MANIFEST_DIR"),
+                "/tests/live/Buckets.java"
+            ))
+            .arg(format!("http://127.0.0.1:{}", server.port))
+            .args(["s3://flink/a", "s3:///flink/b", "s3://my_flink/c"])
+            .env("AWS_EC2_METADATA_DISABLED", "true")
+            .output()
+            .expect("java runs");
+
+        let printed = String::from_utf8_lossy(&output.stdout);
+        let results = printed
+            .lines()
+            .filter_map(|line| line.strip_prefix("result="));
+        let works: Vec<bool> = results.map(|result| result == "works").collect();
+        assert_eq!(
+            works,
+            [true, plugin == "presto", false],
+            "{release} {plugin}: {output:?}"
+        );
+        assert!(!printed.contains("NoSuchBucket"), "{printed}");
+    }
 }

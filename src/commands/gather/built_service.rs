@@ -2,8 +2,8 @@
 
 use crate::config::dockerfile::{BuiltImage, GivenFile};
 use crate::config::manifest::{
-    ComposeService, DerivedImage, ImageMaker, ImageVersion, OWNER_PROGRAMS, contains_any,
-    is_host_directory,
+    ComposeService, ContainerUser, DerivedImage, ImageMaker, ImageVersion, OWNER_PROGRAMS,
+    contains_any, is_host_directory,
 };
 
 /// Makes the process one of Flink's own image, as far as the Dockerfile changes nothing about it.
@@ -26,15 +26,28 @@ pub(super) fn complete_process(service: &mut ComposeService, image: Option<&Buil
     }
 }
 
+/// The user with which the container of a service starts.
+pub(super) fn first_user(service: &ComposeService, image: Option<&BuiltImage>) -> ContainerUser {
+    service
+        .user
+        .or_of_dockerfile(image.and_then(BuiltImage::last_user))
+}
+
+fn base_version(service: &ComposeService, image: Option<&BuiltImage>) -> Option<ImageVersion> {
+    ImageVersion::of(image.map(|image| &image.base).or(service.image.as_ref())?)
+}
+
 /// What a process gets that Docker creates for root, if it runs as the user of Flink's images.
 pub(super) fn root_volumes(service: &ComposeService, image: Option<&BuiltImage>) -> Vec<GivenFile> {
     let derived = image.and_then(DerivedImage::of);
     let has_flink_user = if service.is_built {
-        derived.is_some_and(DerivedImage::runs_as_flink)
+        derived.is_some_and(DerivedImage::keeps_flink_user)
     } else {
         service.has_official_image
     };
-    if !has_flink_user || !service.runs_as_flink || !keeps_owners(service, image) {
+    let runs_as_flink =
+        first_user(service, image).runs_as_flink(base_version(service, image).as_ref());
+    if !has_flink_user || !runs_as_flink || !keeps_owners(service, image) {
         return Vec::new();
     }
 
@@ -59,11 +72,9 @@ fn keeps_owners(service: &ComposeService, image: Option<&BuiltImage>) -> bool {
         return true;
     }
 
-    let name = image.map(|image| &image.base).or(service.image.as_ref());
-    let version = name.and_then(|name| ImageVersion::of(name));
     let runs_all_as_flink = !service.variables.has_entrypoint
         && !line.contains("sudo")
-        && version.is_some_and(|version| version.runs_commands_as_flink());
+        && base_version(service, image).is_some_and(|version| version.runs_commands_as_flink());
     runs_all_as_flink
         || process.is_some() && !skips_start_script && !contains_any(&line, &OWNER_PROGRAMS)
 }

@@ -5,7 +5,7 @@ use super::containers::read_text;
 use super::files_around::is_yaml;
 use super::project_files::ProjectFiles;
 use crate::config::Source;
-use crate::config::helm::render::{ChartFiles, OUTER_VALUES, UNKNOWN_VALUE};
+use crate::config::helm::render::{ChartFiles, OUTER_CHART, OUTER_VALUES, UNKNOWN_VALUE};
 use crate::config::helm::template_lines::MOST_TEMPLATE_BYTES;
 use crate::io::Bounds;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -91,8 +91,44 @@ pub(super) fn read_chart_files(chart: &Path, bounds: &Bounds) -> Option<Vec<Char
     }
     files.extend(read_outer_values(chart, bounds)?);
 
-    let total_bytes: usize = files.iter().map(|(_, file)| file.text.len()).sum();
-    (total_bytes <= MOST_BYTES).then_some(files)
+    let size = |files: &[ChartFile]| files.iter().map(|(_, file)| file.text.len()).sum::<usize>();
+    let room = MOST_BYTES.checked_sub(size(&files))?;
+    let libraries: Vec<ChartFile> = library_paths(chart, &others, bounds)
+        .into_iter()
+        .filter_map(read)
+        .collect();
+    if size(&libraries) <= room {
+        files.extend(libraries);
+    }
+    Some(files)
+}
+
+/// The definitions and values of the library charts that are unpacked below `charts`.
+fn library_paths<'a>(chart: &Path, paths: &'a [String], bounds: &Bounds) -> Vec<&'a str> {
+    let paths = paths
+        .iter()
+        .map(String::as_str)
+        .filter(|path| path.starts_with("charts/"));
+    let libraries = paths.clone().filter_map(|path| {
+        let directory = path
+            .strip_suffix("Chart.yaml")
+            .filter(|_| path.matches('/').count() == 2)?;
+        read_source(&chart.join(path), bounds)?
+            .text
+            .contains("type: library")
+            .then_some(directory)
+    });
+
+    let is_needed = |inner: &str| {
+        inner == "values.yaml" || inner.starts_with("templates/") && inner.contains("/_")
+    };
+    libraries
+        .flat_map(|library| {
+            paths
+                .clone()
+                .filter(move |path| path.strip_prefix(library).is_some_and(is_needed))
+        })
+        .collect()
 }
 
 /// The patterns of the files that Helm leaves out of a chart.
@@ -124,7 +160,7 @@ fn has_linked_file(chart: &Path) -> bool {
     chart.join("values.yaml").is_symlink() || templates.any(|entry| entry.path().is_symlink())
 }
 
-/// The values of the chart around a subchart, if there are any. `None` if fctl cannot know which
+/// The values and the description of the chart around a subchart. `None` if fctl cannot know which
 /// values the subchart gets.
 fn read_outer_values(chart: &Path, bounds: &Bounds) -> Option<Vec<ChartFile>> {
     if !is_subchart(chart) {
@@ -141,7 +177,10 @@ fn read_outer_values(chart: &Path, bounds: &Bounds) -> Option<Vec<ChartFile>> {
         return Some(Vec::new());
     }
     let values = read_source(&path, bounds)?;
-    Some(vec![(OUTER_VALUES.to_owned(), values)])
+    Some(vec![
+        (OUTER_VALUES.to_owned(), values),
+        (OUTER_CHART.to_owned(), description),
+    ])
 }
 
 /// The files of the project that can replace the default values of a chart. `None` if the project

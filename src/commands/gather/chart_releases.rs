@@ -13,9 +13,6 @@ use std::cell::LazyCell;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-/// A chart is rendered with at most so many files.
-const MOST_RELEASES: usize = 20;
-
 /// In a project with more charts, fctl does not find out to which one a file outside of them belongs.
 const MOST_CHARTS: usize = 50;
 
@@ -80,7 +77,7 @@ fn releases_with_keys(
                 .is_some_and(|all| all.iter().all(fits_worse))
     };
 
-    let releases = candidates.iter().filter(is_release).take(MOST_RELEASES);
+    let releases = candidates.iter().filter(is_release);
     Some(
         releases
             .map(|release| release.with_companions(&candidates, known))

@@ -410,6 +410,11 @@ fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultKind) -> boo
         _ => {}
     }
 
+    is_kept_by_dockerfile(&container, fault)
+}
+
+/// True if a Dockerfile is based on Flink's image, keeps its start script, and does not solve the fault.
+fn is_kept_by_dockerfile(container: &DescribedContainer, fault: &FaultKind) -> bool {
     let image = container.image.as_ref();
     let is_official = image.is_some_and(|image| image.is_official);
     let dockerfile = container.dockerfile.as_deref().and_then(read_text);
@@ -424,6 +429,11 @@ fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultKind) -> boo
     let is_solved_in_image = match fault {
         FaultKind::SmallLimit { .. } => {
             !container.config_files.is_empty() || dockerfile.contains(".size")
+        }
+        FaultKind::UnwritableDirectory { .. } | FaultKind::NeedsRoot { .. }
+            if container.user.may_stay_root(image) =>
+        {
+            true
         }
         // A new volume gets the owner of the directory that the image has at its place.
         FaultKind::UnwritableDirectory {

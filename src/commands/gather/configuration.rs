@@ -4,7 +4,7 @@ use super::assessed::{LoadOptions, LoadedConfig};
 use super::file_text::{FileText, LoadedConfigs, known_version};
 use super::project::Project;
 use super::readers::FileReaders;
-use super::searched_dockerfile::{self, is_searched_dockerfile};
+use super::single_dockerfile::{self, is_dockerfile};
 use super::{embedding_file, flink_file, helmfile, job_code, leftover, readers, release};
 use crate::advice::Advice;
 use crate::cli::shared::TargetArgs;
@@ -227,8 +227,11 @@ fn read_configs(
         name => FileName::of(name),
     };
 
-    if is_searched_dockerfile(text.file) {
-        return Ok(searched_dockerfile::load(&text, args, options).unwrap_or_default());
+    // Other commands than `validate` need options, and a Dockerfile has none.
+    if is_dockerfile(text.file)
+        && (text.file.by_walk || options.uses_readers && !text.is_read_by_flink(args))
+    {
+        return single_dockerfile::load(&text, args, options);
     }
     if let Some(configs) = helmfile::read(&text, args, options) {
         return Ok(configs);

@@ -9,8 +9,8 @@ use crate::config::decode;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage, GivenFile};
 use crate::config::manifest::{
-    ComposeBuild, ComposeService, ComposeVariables, FlinkProcess, ImageMaker, ImageVariables,
-    ImageVersion, Role, read_services,
+    ComposeBuild, ComposeService, ComposeVariables, ContainerUser, FlinkProcess, ImageMaker,
+    ImageVariables, ImageVersion, Role, read_services,
 };
 use crate::flink::Version;
 use crate::io::{self, Bounds};
@@ -99,6 +99,7 @@ pub(super) struct DescribedContainer {
     pub(super) mentioned_names: Vec<&'static str>,
     /// What a process gets that Docker creates for root, if it runs as the user of Flink's images.
     pub(super) root_volumes: Vec<GivenFile>,
+    pub(super) user: ContainerUser,
 }
 
 /// What is known about an image that is not one of Flink.
@@ -348,8 +349,8 @@ fn service_container(
 
     let built_image = built.as_ref().map(|(_, _, image)| image);
     let origin = ImageOrigin::of(&service, built_image);
-    let writes_old_file = built_image.is_some_and(BuiltImage::writes_only_old_file);
     let root_volumes = built_service::root_volumes(&service, built_image);
+    let user = built_service::first_user(&service, built_image);
     built_service::complete_process(&mut service, built_image);
     let mut files = Vec::new();
     let mut words = service.words;
@@ -365,7 +366,6 @@ fn service_container(
             image_file = dockerfile;
         }
     }
-    let image_file = image_file.to_owned();
     let volumes = service.files.iter();
     files.extend(volumes.map(|file| mounted_file(directory, file)));
 
@@ -382,14 +382,14 @@ fn service_container(
         path: path.to_owned(),
         service: service.name,
         host_names: service.host_names,
+        writes_old_file: built_image.is_some_and(BuiltImage::writes_only_old_file),
         built_image: built_image.filter(|image| image.has_usual_size()).cloned(),
+        image_file: image_file.to_owned(),
         dockerfile: built.map(|(dockerfile, _, _)| dockerfile),
         build: service.build,
         is_built: service.is_built,
-        writes_old_file,
         origin,
         image,
-        image_file,
         misplaced_files,
         process: service.process.map(Arc::new),
         role: service.role,
@@ -403,6 +403,7 @@ fn service_container(
         files,
         mentioned_names: mentioned_names(&words),
         root_volumes,
+        user,
     }
 }
 
@@ -457,6 +458,7 @@ fn image_container(path: &Path, image: &BuiltImage, contexts: &[&Path]) -> Descr
         files: Vec::new(),
         mentioned_names: mentioned_names(&image.other_lines),
         root_volumes: Vec::new(),
+        user: ContainerUser::OfImage,
     }
 }
 

@@ -89,11 +89,18 @@ pub(super) fn read_releases(
     args: &TargetArgs,
     options: LoadOptions,
 ) -> LoadedConfigs {
-    let releases = rendered_chart::load_releases(text, args, options).into_iter();
-    releases
-        .flat_map(|(configs, defaults)| complete_rendered(text, configs, defaults))
-        .filter(Result::is_ok)
-        .collect()
+    let mut all = Vec::new();
+    for release in rendered_chart::load_releases(text, args, options) {
+        match release {
+            Ok((configs, defaults)) => all.extend(
+                complete_rendered(text, configs, defaults)
+                    .into_iter()
+                    .filter(Result::is_ok),
+            ),
+            Err(left_out) => all.push(Err(left_out)),
+        }
+    }
+    all
 }
 
 fn complete_rendered(
@@ -171,6 +178,7 @@ fn describe_operator(text: &FileText<'_>, defaults: OperatorDefaults, configs: &
             continue;
         }
         target.started.operator_that_needs_quotes = project.operator_that_needs_quotes();
+        target.started.installed_operator = project.installed_operator();
         let can_be_completed = real_path
             .as_ref()
             .is_some_and(|path| project.can_complete(path));

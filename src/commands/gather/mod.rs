@@ -59,9 +59,9 @@ mod replaced_script;
 mod repository_use;
 mod rest_urls;
 mod s3_server;
-mod searched_dockerfile;
 mod service_directories;
 mod shadowed_file;
+mod single_dockerfile;
 pub(crate) mod start_points;
 pub(crate) mod storage;
 mod storage_options;
@@ -80,5 +80,5 @@ pub(crate) use configuration::{
 };
 pub(crate) use context::Context;
 pub(crate) use helmfile::{is_helmfile, merged_files};
-pub(crate) use searched_dockerfile::is_searched_dockerfile;
+pub(crate) use single_dockerfile::is_searched_dockerfile;
 pub(crate) use yarn::{kind, managers, question};

@@ -36,6 +36,10 @@ const NEEDED_OPTIONS: [&str; 5] = [
 pub(super) struct OperatorFiles {
     /// The highest version that a file names.
     version: Option<(u32, u32)>,
+    /// The highest version in an address of the operator's chart, with the name of its file.
+    download: Option<((u32, u32), String)>,
+    /// True if a variable, a copy of the chart or another chart can choose the version.
+    has_other_source: bool,
     /// For each copy of the CRD, true if it refuses options that are no texts.
     crds_want_texts: Vec<bool>,
     /// True if a script installs the operator's chart, which brings its own CRD.
@@ -83,6 +87,43 @@ impl OperatorFiles {
             || self.filled_files.contains(&*name)
     }
 
+    /// The version of the operator that the project installs, and the file that says so.
+    pub(super) fn installed_operator(&self) -> Option<((u32, u32), String)> {
+        let is_only_source = !self.has_other_source && self.crds_want_texts.is_empty();
+        self.download
+            .clone()
+            .filter(|(version, _)| is_only_source && Some(*version) == self.version)
+    }
+
+    fn add_versions(&mut self, path: &Path, text: &str) {
+        let highest = operator_versions(text).max();
+        self.version = self.version.max(highest);
+
+        let is_dependency = is_yaml(path)
+            && contains_any(
+                text,
+                &[
+                    "- name: flink-kubernetes-operator",
+                    "chart: flink-kubernetes-operator",
+                ],
+            );
+        self.has_other_source |= is_dependency && highest.is_none()
+            || contains_any(text, &["kubernetes-operator-$", "kubernetes-operator-{"]);
+        if highest.is_none() {
+            return;
+        }
+
+        let addresses = text
+            .lines()
+            .filter(|line| line.contains("://") && !line.trim_start().starts_with('#'));
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let own = addresses
+            .flat_map(operator_versions)
+            .max()
+            .map(|version| (version, name.into_owned()));
+        self.download = self.download.take().max(own);
+    }
+
     fn read(scope: &ProjectScope) -> Self {
         let mut found = Self::default();
         let mut room = MOST_BYTES;
@@ -100,7 +141,7 @@ impl OperatorFiles {
                 break;
             }
 
-            found.version = found.version.max(operator_versions(&text).max());
+            found.add_versions(&path, &text);
             found
                 .crds_want_texts
                 .extend(crd_wants_texts(&text).filter(|_| is_setup && !is_for_tests(&path)));

@@ -18,6 +18,7 @@ use crate::config::manifest::{
 };
 use crate::config::source::Rendering;
 use crate::config::{Config, Entry, Load, Origin, Source, Span};
+use crate::error::Error;
 use crate::flink::target::{Completeness, FileName};
 use crate::io::Bounds;
 use crate::report::File;
@@ -28,6 +29,17 @@ use std::sync::Arc;
 /// fctl reads the whole rendered text again for each template with a configuration. Once the
 /// releases of a chart need more bytes than this, the remaining releases are not checked.
 const MOST_SEARCHED_BYTES: usize = 5_000_000;
+
+/// A chart is rendered with at most so many files.
+const MOST_RELEASES: usize = 20;
+
+/// A chart with each of the other files with values.
+#[derive(Default)]
+struct RenderedReleases {
+    charts: Vec<FlinkChart>,
+    /// The names of the files beyond the limits.
+    left_out: Vec<String>,
+}
 
 /// A chart that fctl could render, and that configures or starts Flink.
 struct FlinkChart {
@@ -59,13 +71,14 @@ pub(super) fn load(
     Option::as_ref(&cached)?.load_template(text, args, options)
 }
 
-/// What a template prints with each of the other files with values that a search can find.
+/// What a template prints with each of the other files with values that a search can find. An
+/// error stands for a file beyond the limits.
 pub(super) fn load_releases(
     text: &FileText<'_>,
     args: &TargetArgs,
     options: LoadOptions,
-) -> Vec<(LoadedConfigs, OperatorDefaults)> {
-    static KNOWN: Cache<PathBuf, Vec<FlinkChart>> = Cache::new();
+) -> Vec<Result<(LoadedConfigs, OperatorDefaults), Error>> {
+    static KNOWN: Cache<PathBuf, RenderedReleases> = Cache::new();
 
     let path = text
         .path
@@ -76,10 +89,16 @@ pub(super) fn load_releases(
     };
     let read = || FlinkChart::read_releases(directory, &text.file.bounds).unwrap_or_default();
     let releases = KNOWN.get(directory.to_owned(), read);
-    releases
+    let loaded = releases
+        .charts
         .iter()
-        .filter_map(|chart| chart.load_template(text, args, options))
-        .collect()
+        .filter_map(|chart| chart.load_template(text, args, options));
+    let left_out = releases.left_out.iter().map(|name| Error::NotJudged {
+        path: name.clone(),
+        reason: "its chart has too many files with values to render them all; to check this one: helm template CHART --values FILE | fctl validate -".to_owned(),
+        help: "".into(),
+    });
+    loaded.map(Ok).chain(left_out.map(Err)).collect()
 }
 
 /// Removes the configurations of a `values.yaml` that a search checks with the templates.
@@ -122,21 +141,28 @@ impl FlinkChart {
         })
     }
 
-    fn read_releases(directory: &Path, bounds: &Bounds) -> Option<Vec<Self>> {
+    fn read_releases(directory: &Path, bounds: &Bounds) -> Option<RenderedReleases> {
         let files = read_chart_files(directory, bounds)?;
-        let releases = find_releases(directory, &files, bounds)?.into_iter();
-        let charts = releases.filter_map(|release| {
+        let mut rendered = RenderedReleases::default();
+        let mut searched_bytes = 0;
+
+        for (index, release) in find_releases(directory, &files, bounds)?
+            .into_iter()
+            .enumerate()
+        {
+            if index >= MOST_RELEASES || searched_bytes > MOST_SEARCHED_BYTES {
+                rendered.left_out.push(release.values.name.clone());
+                continue;
+            }
+
             let mut files = files.clone();
             files.push((RELEASE_VALUES.to_owned(), release.values));
-            Self::render(files, || Some(release.companions))
-        });
-
-        let mut searched_bytes = 0;
-        let within_limit = charts.take_while(|chart| {
-            searched_bytes += chart.config_starts.len() * chart.rendering.text.as_str().len();
-            searched_bytes <= MOST_SEARCHED_BYTES
-        });
-        Some(within_limit.collect())
+            if let Some(chart) = Self::render(files, || Some(release.companions)) {
+                searched_bytes += chart.config_starts.len() * chart.rendering.text.as_str().len();
+                rendered.charts.push(chart);
+            }
+        }
+        Some(rendered)
     }
 
     /// `read_others` returns the files that can replace the values of `files`.

@@ -1,7 +1,7 @@
 //! A configuration that is named twice is checked once: `conf/` and `conf/flink-conf.yaml`, for
 //! example.
 
-use super::check::InputFile;
+use super::validate_run::InputFile;
 use crate::cli::shared::TargetArgs;
 use crate::commands::gather;
 use crate::flink::target::FileName;

@@ -3,7 +3,9 @@
 //! An edit makes a file worse if a rule then finds more than before. But an edit that removes an error
 //! may bring a warning.
 
-use super::check::{AppliedFixes, ValidateRun, findings, load_configs};
+use super::check::AppliedFixes;
+use super::checked_config::findings;
+use super::validate_run::{ValidateRun, load_configs};
 use crate::commands::host::MachineInput;
 use crate::config::Span;
 use crate::error::Error;

@@ -6,6 +6,7 @@
 mod ask;
 mod baseline;
 mod check;
+mod checked_config;
 mod conflicts;
 mod duplicates;
 mod fix;
@@ -21,8 +22,9 @@ mod repeated;
 mod same_findings;
 mod stats;
 mod total;
+mod validate_run;
 
-pub(crate) use check::findings;
+pub(crate) use checked_config::findings;
 
 use super::gather;
 use super::host::{Host, MachineInput, Outcome};
@@ -35,7 +37,7 @@ use crate::report::{Format, Report, Skipped, Style};
 use crate::rules::{RULES, Selection};
 use crate::words::counted;
 use baseline::Baseline;
-use check::{InputFile, MAX_QUOTED, PathResult, ValidateRun, check_file};
+use check::{PathResult, check_file};
 use duplicates::UniqueFiles;
 use fix::Edits;
 use parallel::for_each_in_order;
@@ -44,6 +46,7 @@ use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::PathBuf;
 use total::Total;
+use validate_run::{InputFile, MAX_QUOTED, ValidateRun};
 
 /// The edits of so many files are tried before the report announces them. Each edit takes as long as
 /// checking the file.

@@ -1,13 +1,83 @@
 //! A chart is rendered once more for each file with values. The report only gets the errors and
 //! warnings that neither the default values nor that file alone show.
 
+use super::checked_config::{CheckedConfig, findings, unique_part};
+use super::known_findings::KnownFindings;
+use super::validate_run::{ValidateRun, load_configs};
+use crate::commands::gather::LoadedConfig;
+use crate::commands::host::MachineInput;
 use crate::config::manifest::file_name;
+use crate::error::Error;
 use crate::report::{Diagnostic, File, Report, Severity};
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
+
+/// Takes out what a template prints with other values, and returns those configurations that have
+/// new findings.
+pub(super) fn check_releases(
+    configs: &mut Vec<Result<LoadedConfig, Error>>,
+    run: &ValidateRun<'_>,
+    input: &mut MachineInput<'_>,
+) -> Vec<CheckedConfig> {
+    let is_release = |loaded: &LoadedConfig| loaded.source.values_file().is_some();
+    let releases: Vec<_> = configs
+        .extract_if(.., |config| config.as_ref().is_ok_and(is_release))
+        .flatten()
+        .collect();
+    if releases.is_empty() {
+        return Vec::new();
+    }
+
+    let mut reported = ReportedLines::default();
+    add_reported(configs, run, &mut reported);
+
+    let mut checked = Vec::new();
+    let mut part_counts = HashMap::new();
+    let mut known_by_file = HashMap::new();
+    for mut loaded in releases {
+        // The search leaves out what Git ignores.
+        let mut files = run.files.iter().map(|input| &input.file);
+        let Some(file) =
+            files.find(|file| Some(file.given.as_str()) == loaded.source.values_file())
+        else {
+            continue;
+        };
+        let known = known_by_file.entry(&file.given).or_insert_with(|| {
+            let alone = load_configs(file, None, run, input).unwrap_or_default();
+            add_reported(&alone, run, &mut reported);
+            KnownFindings::default()
+        });
+
+        if let Some(part) = &mut loaded.manifest_part {
+            *part = format!("{part} with {}", short_name(&file.given));
+        }
+        let part = unique_part(&loaded, &mut part_counts);
+        let mut config = CheckedConfig::new(loaded, part, run, |report| {
+            reported.keep_new(report);
+            known.remove_from(report);
+        });
+        name_values(&file.given, &mut config.report);
+        if config.known > 0 || !config.report.diagnostics.is_empty() {
+            checked.push(config);
+        }
+    }
+    checked
+}
+
+fn add_reported(
+    configs: &[Result<LoadedConfig, Error>],
+    run: &ValidateRun<'_>,
+    reported: &mut ReportedLines,
+) {
+    for loaded in configs.iter().flatten() {
+        let mut files = Vec::new();
+        let found = findings(loaded, &[], &run.selection(loaded), &mut files);
+        reported.add(&found, &files);
+    }
+}
 
 /// The lines that have an error or a warning, each with its rule.
 #[derive(Default)]
-pub(super) struct ReportedLines(HashSet<RuleInLine>);
+struct ReportedLines(HashSet<RuleInLine>);
 
 #[derive(PartialEq, Eq, Hash)]
 struct RuleInLine {
@@ -29,7 +99,7 @@ impl RuleInLine {
 }
 
 impl ReportedLines {
-    pub(super) fn add(&mut self, findings: &[Diagnostic], files: &[File]) {
+    fn add(&mut self, findings: &[Diagnostic], files: &[File]) {
         let serious = findings
             .iter()
             .filter(|finding| finding.severity > Severity::Info);
@@ -38,7 +108,7 @@ impl ReportedLines {
     }
 
     /// Keeps the errors and warnings of a release that are new.
-    pub(super) fn keep_new(&self, report: &mut Report) {
+    fn keep_new(&self, report: &mut Report) {
         report.diagnostics.retain(|finding| {
             let place = RuleInLine::of(finding, &report.files);
             finding.severity > Severity::Info && place.is_none_or(|place| !self.0.contains(&place))
@@ -47,7 +117,7 @@ impl ReportedLines {
 }
 
 /// Says with which values a finding in another file of the chart appears.
-pub(super) fn name_values(values_file: &str, report: &mut Report) {
+fn name_values(values_file: &str, report: &mut Report) {
     for finding in &mut report.diagnostics {
         let place = RuleInLine::of(finding, &report.files);
         if place.is_none_or(|place| place.file != values_file) {
@@ -59,7 +129,7 @@ pub(super) fn name_values(values_file: &str, report: &mut Report) {
 
 /// `prod/values.yaml` for `deploy/prod/values.yaml`. A baseline must not depend on the directory in
 /// which fctl runs, so a name such as `values-prod.yaml` stands alone.
-pub(super) fn short_name(values_file: &str) -> String {
+fn short_name(values_file: &str) -> String {
     let name = file_name(values_file);
     let directory = values_file
         .rsplit('/')

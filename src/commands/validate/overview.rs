@@ -5,6 +5,7 @@ use super::stats::FindingStats;
 use crate::commands::config::verdict::{self, CRASH_LOSES_JOBS};
 use crate::commands::gather::LoadedConfig;
 use crate::config::Load;
+use crate::config::manifest::Manifest;
 use crate::flink::ha::HaMode;
 use crate::flink::restart::Strategy;
 use crate::flink::target::Completeness;
@@ -36,8 +37,10 @@ impl ConfigTexts {
     pub(super) fn new(loaded: &LoadedConfig, stats: &FindingStats, verbose: bool) -> Self {
         let mut table = verdict::config_section(loaded, verbose);
         let title = std::mem::take(&mut table.title);
+        // fctl does not read the options that a Dockerfile writes.
+        let has_settings = loaded.manifest_part.as_deref() != Some(Manifest::DOCKERFILE_PART);
         // The findings matter more than the settings, and both do not fit on a screen.
-        let has_table = verbose || stats.errors + stats.warnings == 0;
+        let has_table = has_settings && (verbose || stats.errors + stats.warnings == 0);
         let facts = if has_table {
             String::new()
         } else {

@@ -1,6 +1,6 @@
 //! The files with values that belong to a release of a helmfile. They are checked once, merged.
 
-use super::check::InputFile;
+use super::validate_run::InputFile;
 use crate::commands::gather;
 use std::collections::HashSet;
 use std::path::PathBuf;

@@ -20,7 +20,7 @@ pub(super) fn remove_uncertain(source: &Source, findings: &mut Vec<Diagnostic>) 
 /// Applies the ignore comments that did not reach the rendered text, such as those in the values.
 pub(super) fn remove_ignored(files: &[File], findings: &mut Vec<Diagnostic>) {
     findings.retain(|finding| {
-        let file = finding.site.in_file().map(|(file, _)| file);
-        !file.is_some_and(|file| rules::is_ignored(files[file].comments(), file, finding))
+        let mut places = finding.places_for_comments();
+        !places.any(|(file, _)| rules::is_ignored(files[file].comments(), file, finding))
     });
 }

@@ -1,7 +1,8 @@
 //! The result for all files: the table, the last line, the exit code.
 
 use super::baseline::Baseline;
-use super::check::{ConfigResult, PathResult};
+use super::check::PathResult;
+use super::checked_config::ConfigResult;
 use super::guessed_version::GuessedVersions;
 use super::next;
 use super::overview::ConfigTexts;

@@ -3,7 +3,8 @@
 use super::arguments::Role;
 use super::called_script::start_script_arguments;
 use super::compose_file::{ComposeFile, image_key};
-use super::flink_container::{FlinkContainer, FlinkContainers, runs_as_flink, service_names};
+use super::container_user::ContainerUser;
+use super::flink_container::{FlinkContainer, FlinkContainers, service_names};
 use super::image::{ImageVersion, with_default_values};
 use super::memory_limit::MemoryLimit;
 use super::names::PROPERTIES;
@@ -39,8 +40,7 @@ pub struct ComposeService {
     pub role: Option<Role>,
     /// True if it names an image of the Flink project, and does not build it.
     pub has_official_image: bool,
-    /// False if it sets another user than the images of Flink.
-    pub runs_as_flink: bool,
+    pub user: ContainerUser,
     /// True if `localhost` is the container itself.
     pub has_own_localhost: bool,
     /// The options that its arguments set.
@@ -287,7 +287,7 @@ impl ComposeService {
             process,
             has_own_localhost: containers.compose_file.has_own_localhost(name, service),
             plugins: container.and_then(FlinkContainer::enabled_plugins),
-            runs_as_flink: runs_as_flink(service),
+            user: ContainerUser::of_service(service),
             arguments,
             variables: ComposeVariables::read(service, &setup),
             files: volumes.chain(configs).collect(),

@@ -175,6 +175,10 @@ pub enum FaultKind {
     LostArgument(LostArgument),
     /// `-Dkey: value` in a command line for a shell, which makes two arguments of it.
     ColonInCommand { key: String, others: usize },
+    /// A Dockerfile calls apt as the user `flink`. `base` is the image, if that sets this user.
+    AptWithoutRoot { base: Option<String> },
+    /// A Dockerfile calls `pip install` for the Python of Ubuntu in this image.
+    ManagedPython { base: String },
     /// A document is not valid YAML, so `program` refuses the whole file.
     InvalidYaml {
         program: &'static str,

@@ -3,6 +3,7 @@
 use super::arguments::Role;
 use super::called_script::{commands_of, file_name, last_shell_command};
 use super::container_fault::{ContainerFault, FaultKind};
+use super::failing_installation::apt_command;
 use super::flink_container::FlinkContainer;
 use super::image::{ImageVersion, minor_release};
 use super::placed_text::PlacedText;
@@ -237,7 +238,10 @@ fn job_without_jar(container: &FlinkContainer) -> Option<FaultKind> {
 pub(super) fn command_for_root(container: &FlinkContainer) -> Option<ContainerFault> {
     let mut versions = container.image_version.iter();
     let is_run_as_flink = container.is_built || versions.any(ImageVersion::runs_commands_as_flink);
-    let is_checked = container.is_service() && container.may_be_official() && is_run_as_flink;
+    let is_checked = container.is_service()
+        && container.may_be_official()
+        && is_run_as_flink
+        && !container.user.may_stay_root(container.pulled_version());
     let ([], [shell, flag, line]) = (&container.entrypoint[..], &container.arguments[..]) else {
         return None;
     };
@@ -254,17 +258,7 @@ pub(super) fn command_for_root(container: &FlinkContainer) -> Option<ContainerFa
     {
         return None;
     }
-    let command = commands.iter().find_map(|command| {
-        let mut words = command
-            .split_whitespace()
-            .filter(|word| !word.starts_with('-'));
-        match (words.next()?, words.next()?) {
-            (program @ ("apt" | "apt-get"), action @ ("update" | "install")) => {
-                Some(format!("{program} {action}"))
-            }
-            _ => None,
-        }
-    })?;
+    let command = commands.into_iter().find_map(apt_command)?;
     Some(container.official_fault(FaultKind::NeedsRoot { command }, container.start_place()))
 }
 

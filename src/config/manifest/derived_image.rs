@@ -1,7 +1,6 @@
 //! What an image keeps of the image of the Flink project on which its Dockerfile bases it.
 
 use super::called_script::file_name;
-use super::flink_container::is_run_as_flink;
 use super::plain_jars::PLAIN_JARS;
 use super::process::ImageMaker;
 use super::template::contains_any;
@@ -79,12 +78,9 @@ impl<'a> DerivedImage<'a> {
             && !copies.any(|copy| copy.target == "/" || copy.target.contains("bin"))
     }
 
-    /// True if Flink runs as the user `flink`.
-    pub fn runs_as_flink(self) -> bool {
-        let user = self.image.user.as_deref();
-        self.keeps_start_script()
-            && user.is_none_or(is_run_as_flink)
-            && !self.mentions(&["usermod"])
+    /// True if the user `flink` and the script that runs Flink are those of the base.
+    pub fn keeps_flink_user(self) -> bool {
+        self.keeps_start_script() && !self.mentions(&["usermod"])
     }
 
     /// True if a process has the options that it would have with the base.

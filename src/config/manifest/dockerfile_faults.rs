@@ -3,6 +3,8 @@
 use super::build_failure::{build_failures, official_version};
 use super::called_script::file_name;
 use super::container_fault::{ContainerFault, FaultKind, ImageFault};
+use super::container_user::ContainerUser;
+use super::failing_installation::{apt_command, apt_without_root, is_pip_install, managed_python};
 use super::image::minor_release;
 use super::template::contains_any;
 use crate::config::dockerfile::BuiltImage;
@@ -22,18 +24,20 @@ const MOVED_CONNECTORS: [(&str, (u32, u32)); 9] = [
     ("rabbitmq", (1, 16)),
 ];
 
-/// `image` is what the Dockerfile with this text builds. Empty unless its base is an image of the Flink project.
-pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Vec<ContainerFault> {
-    if official_version(&image.base).is_none() {
-        return Vec::new();
-    }
+/// `image` is what the Dockerfile with this text builds. `None` unless its base is an image of the Flink project.
+pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Option<Vec<ContainerFault>> {
+    let base = official_version(&image.base)?;
+    // `ARG` sets a variable for the commands, too.
+    let allows_pip = text.contains("PIP_BREAK");
 
     let kinds = build_failures(image)
         .into_iter()
-        .chain(unpublished_connectors(image));
-    kinds
-        .filter_map(|kind| Some(ContainerFault::new(kind.clone(), place_of(text, &kind)?)))
-        .collect()
+        .chain(unpublished_connectors(image))
+        .chain(apt_without_root(image, &base))
+        .chain(managed_python(image, &base).filter(|_| !allows_pip));
+    let faults =
+        kinds.filter_map(|kind| Some(ContainerFault::new(kind.clone(), place_of(text, &kind)?)));
+    Some(faults.collect())
 }
 
 /// Reports downloads from Maven Central such as `flink-connector-kafka-1.20.1.jar`.
@@ -108,6 +112,10 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
     let (from, _) = lines().filter(|(_, line)| starts_stage(line)).last()?;
     let mut commands = lines()
         .filter(|(place, line)| place.start > from.start && !line.trim_start().starts_with('#'));
+    if let Some(place) = place_of_installation(&mut commands, fault) {
+        return Some(place);
+    }
+
     let start = commands.find_map(|(place, line)| {
         let is_other_command = line.contains("mkdir") && !line.contains(".jar")
             || word == "pip" && !contains_any(line, &["pip ", "pip3 "])
@@ -115,6 +123,46 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
         Some(place.start + line.find(word).filter(|_| !is_other_command)?)
     });
     Some(start.map_or(from, |start| Span::new(start, start + word.len())))
+}
+
+/// The call of apt or pip that fails. For another fault, it reads no line.
+fn place_of_installation<'a>(
+    mut lines: impl Iterator<Item = (Span, &'a str)>,
+    fault: &FaultKind,
+) -> Option<Span> {
+    match fault {
+        FaultKind::ManagedPython { .. } => {
+            lines.find_map(|(place, line)| find_call(place, line, "pip", is_pip_install))
+        }
+        FaultKind::AptWithoutRoot { base } => {
+            let mut is_flink = base.is_some();
+            lines.find_map(|(place, line)| {
+                if let Some(user) = line.trim().strip_prefix("USER ") {
+                    is_flink = ContainerUser::named(Some(user)) == ContainerUser::Flink;
+                }
+                find_call(place, line, "apt", |command| {
+                    is_flink && apt_command(command).is_some()
+                })
+            })
+        }
+        _ => None,
+    }
+}
+
+/// The name of `program` in the first wanted command of a line.
+fn find_call(
+    place: Span,
+    line: &str,
+    program: &str,
+    is_wanted: impl Fn(&str) -> bool,
+) -> Option<Span> {
+    let command = line
+        .trim_start()
+        .trim_start_matches("RUN ")
+        .split(['&', ';'])
+        .find(|command| is_wanted(command))?;
+    let start = place.start + line.find(command)? + command.find(program)?;
+    Some(Span::new(start, start + program.len()))
 }
 
 /// `flink-s3-fs-hadoop` for `flink-s3-fs-hadoop-1.20.1.jar`. A variable can stand for the rest.

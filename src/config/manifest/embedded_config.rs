@@ -157,6 +157,9 @@ pub struct EnvFile {
 }
 
 impl Manifest {
+    /// The name of the only configuration of a Dockerfile.
+    pub const DOCKERFILE_PART: &str = "image";
+
     /// True if the file contains nothing that can be checked.
     pub fn is_empty(&self) -> bool {
         self.inner.is_empty() && self.failures.is_empty() && self.env_files.is_empty()
@@ -196,7 +199,7 @@ impl Manifest {
             image,
             ..Self::default()
         };
-        manifest.add_file_faults("image", faults, text);
+        manifest.add_file_faults(Self::DOCKERFILE_PART, faults, text);
         manifest
     }
 

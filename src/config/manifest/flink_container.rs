@@ -3,6 +3,7 @@
 use super::compose_file::{ComposeFile, ServiceNetworks};
 use super::config_map_use::unlisted_sub_path;
 use super::container_fault::{ContainerFault, FaultKind};
+use super::container_user::ContainerUser;
 use super::empty_lib::empty_lib;
 use super::image::{ImageVersion, known_text};
 use super::memory_limit::MemoryLimit;
@@ -23,12 +24,6 @@ const MOST_CONTAINERS: usize = 1_000;
 
 /// Further containers are left out above so many bytes of their texts. Aliases can repeat a text for ever.
 const MOST_TEXT: usize = 4 * 1024 * 1024;
-
-/// Names of the user as whom the images run Flink.
-const FLINK_USERS: [&str; 4] = ["flink", "flink:flink", "9999", "9999:9999"];
-
-/// Names of root. The start script changes from this user to `flink`.
-const ROOT_USERS: [&str; 4] = ["root", "root:root", "0", "0:0"];
 
 /// A container of a manifest or compose file that has an image of Flink.
 #[derive(Debug)]
@@ -57,8 +52,8 @@ pub(super) struct FlinkContainer {
     pub(super) has_other_config: bool,
     /// True if `configs` or `secrets` of a service bring files.
     pub(super) has_further_files: bool,
-    /// True if the process does not run as the user of the image.
-    pub(super) has_other_user: bool,
+    /// `user` of a service. That of a pod is not read.
+    pub(super) user: ContainerUser,
     /// `hostname` of a service.
     pub(super) host_name: Option<String>,
     pub(super) networks: ServiceNetworks,
@@ -87,6 +82,11 @@ pub(super) struct MountedVolume {
 }
 
 impl FlinkContainer {
+    /// `None` for an image that a compose file builds: only its Dockerfile shows the base.
+    pub(super) fn pulled_version(&self) -> Option<&ImageVersion> {
+        self.image_version.as_ref().filter(|_| !self.is_built)
+    }
+
     pub(super) fn variable(&self, name: &str) -> Option<&ContainerVariable> {
         let mut variables = self.variables.iter();
         variables.find(|variable| variable.name == name)
@@ -350,7 +350,7 @@ impl FlinkContainers {
                 has_unseen_variables: container.get("envFrom").is_some(),
                 has_other_config: volumes.iter().any(|volume| covers_config(&volume.path)),
                 has_further_files: false,
-                has_other_user: container.get("securityContext").is_some(),
+                user: ContainerUser::Unknown,
                 host_name: None,
                 networks: ServiceNetworks::default(),
                 volumes,
@@ -418,7 +418,7 @@ impl FlinkContainers {
                     has_unseen_variables: true,
                     has_other_config: true,
                     has_further_files: false,
-                    has_other_user: false,
+                    user: ContainerUser::OfImage,
                     host_name: None,
                     networks: ServiceNetworks::default(),
                     volumes: Vec::new(),
@@ -434,17 +434,6 @@ impl FlinkContainers {
             });
         }
     }
-}
-
-/// False if a service of a compose file sets another user than the images of Flink.
-pub(super) fn runs_as_flink(service: Part<'_>) -> bool {
-    let user = service.get("user").map(|user| user.text().unwrap_or(""));
-    user.is_none_or(is_run_as_flink)
-}
-
-/// True if Flink runs as the user `flink` in a container that starts with this user.
-pub(super) fn is_run_as_flink(user: &str) -> bool {
-    FLINK_USERS.contains(&user) || ROOT_USERS.contains(&user)
 }
 
 /// `None` for a service without an image of Flink.
@@ -503,7 +492,7 @@ fn service_container(
         has_unseen_variables: service.get("env_file").is_some() || service.get("extends").is_some(),
         has_other_config,
         has_further_files: service.get("configs").or(service.get("secrets")).is_some(),
-        has_other_user: !runs_as_flink(service),
+        user: ContainerUser::of_service(service),
         host_name: host_name.map(str::to_owned),
         networks: file.networks_of(name, service),
         volumes,

@@ -79,10 +79,20 @@ impl ImageVersion {
         self.release == LATEST
     }
 
-    /// True if the start script of this official image changes to the user `flink` for any command. Older
-    /// scripts do that only for Flink's own processes.
+    /// True if this official image has `USER flink`, and a start script that changes no user (FLINK-37881).
+    pub fn starts_as_flink(&self) -> bool {
+        self.is_at_least((2, 2))
+    }
+
+    /// True for this minor version, and for each later one.
+    pub(super) fn is_at_least(&self, first: (u32, u32)) -> bool {
+        self.is_latest() || minor_release(&self.release).is_some_and(|release| release >= first)
+    }
+
+    /// True if this official image runs any command as the user `flink`, unless a user is set. Older
+    /// images do that only for Flink's own processes.
     pub fn runs_commands_as_flink(&self) -> bool {
-        self.is_latest() || minor_release(&self.release).is_some_and(|release| release > (1, 12))
+        self.is_at_least((1, 13))
     }
 
     /// True if both are the same minor version: `1.18.0` and `1.18.1`.

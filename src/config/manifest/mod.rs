@@ -27,6 +27,7 @@ mod container_fault;
 mod container_faults;
 mod container_images;
 mod container_start;
+mod container_user;
 mod context;
 mod derived_image;
 mod dockerfile_faults;
@@ -35,6 +36,7 @@ mod embedded_config;
 mod empty_lib;
 mod entry_point_options;
 mod env_file;
+mod failing_installation;
 mod failure;
 mod fields;
 mod flink_container;
@@ -101,6 +103,7 @@ pub use container_fault::{
     BareEffect, ContainerFault, FaultKind, ImageFault, LostArgument, OptionPlace, PluginFault,
     Refusal, ServiceFault,
 };
+pub use container_user::ContainerUser;
 pub use derived_image::DerivedImage;
 pub use dockerfile_faults::dockerfile_faults;
 pub use embedded_config::{EmbeddedConfig, EnvFile, Form, Manifest};

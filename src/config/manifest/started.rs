@@ -53,6 +53,8 @@ pub struct StartedProcesses {
     pub may_get_other_image: bool,
     /// The image of a FlinkDeployment, if the project shows its Dockerfile.
     pub own_image: Option<Box<BuiltImage>>,
+    /// The version of the operator that the project installs, and the file that says so.
+    pub installed_operator: Option<((u32, u32), String)>,
     /// `None` unless the operator that the project installs takes only texts as options.
     pub operator_that_needs_quotes: Option<OldOperator>,
     /// True if the code of a job in the same repository turns checkpoints on. Only looked up for containers

@@ -76,8 +76,9 @@ pub(super) fn unwritable_directory(
     other_volumes: &HashSet<String>,
 ) -> Option<ContainerFault> {
     let container = configured.container;
-    let is_checked =
-        container.may_be_official() && container.is_service() && !container.has_other_user;
+    let is_checked = container.may_be_official()
+        && container.is_service()
+        && container.user.runs_as_flink(container.pulled_version());
     // With one of Flink's scripts as the command, the image decides about the user. The caller checks that.
     let mut words = container.entrypoint.iter().chain(&container.arguments);
     let calls_script = words.any(|word| word.text == "start-foreground");

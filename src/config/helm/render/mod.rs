@@ -16,5 +16,7 @@ mod to_yaml;
 mod value;
 
 pub use refusal::{ChartRefusal, RefusalCause};
-pub use release::{ChartFiles, OUTER_VALUES, RELEASE_VALUES, RenderedChart, RenderedTemplate};
+pub use release::{
+    ChartFiles, OUTER_CHART, OUTER_VALUES, RELEASE_VALUES, RenderedChart, RenderedTemplate,
+};
 pub use value::UNKNOWN_VALUE;

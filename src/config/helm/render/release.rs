@@ -14,6 +14,9 @@ pub(super) const RELEASE_NAME: &str = "release-name";
 /// The path of the values of the chart around a subchart.
 pub const OUTER_VALUES: &str = "../../values.yaml";
 
+/// The path of the description of that chart.
+pub const OUTER_CHART: &str = "../../Chart.yaml";
+
 /// Stands for the path of the file that `helm install --values` gets.
 pub const RELEASE_VALUES: &str = "../release.yaml";
 
@@ -97,11 +100,11 @@ impl ChartFiles<'_> {
             return Some(release);
         }
 
-        let all = self.read_yaml(OUTER_VALUES)?.with_release(&release)?;
-        if matches!(
-            all.field(name)?.field("enabled")?.data,
-            ValueData::Bool(false)
-        ) {
+        let defaults = Value::map_of([(name, self.read_yaml("values.yaml")?)])?;
+        let all = defaults
+            .overlaid(&self.read_yaml(OUTER_VALUES)?)?
+            .with_release(&release)?;
+        if self.is_turned_off(name, &all)? {
             return None;
         }
         let mut own = Map::clone(&*release.field(name)?.pairs()?);
@@ -112,6 +115,64 @@ impl ChartFiles<'_> {
                 .map(|global| ("global".to_owned(), global)),
         );
         Value::map(own)
+    }
+
+    /// True if the values of the outer chart turn this subchart off. As in Helm, the first path of
+    /// its `condition` decides that leads to `true` or `false`, and then its `tags` do.
+    fn is_turned_off(&self, name: &str, values: &Value) -> Option<bool> {
+        let dependencies = self.read_yaml(OUTER_CHART)?.field("dependencies")?;
+        let is_own = |item: &&Value| {
+            item.field("name")
+                .is_some_and(|own| own.as_str() == Some(name))
+        };
+        let switch_at = |path: &str| {
+            let value = path
+                .split('.')
+                .try_fold(values.clone(), |map, key| map.field(key))?;
+            matches!(value.data, ValueData::Bool(_)).then(|| value.is_true())
+        };
+        let Some(dependency) = dependencies.items()?.iter().find(is_own) else {
+            // An old chart has its conditions in requirements.yaml. This is the usual one.
+            return Some(switch_at(&format!("{name}.enabled")) == Some(false));
+        };
+
+        let condition = dependency.field("condition")?.printed_text()?;
+        let tags = dependency.field("tags")?;
+        let of_tags = tags
+            .items()?
+            .iter()
+            .filter_map(|tag| switch_at(&format!("tags.{}", tag.as_str()?)));
+        let is_on = condition
+            .trim()
+            .split(',')
+            .find_map(switch_at)
+            .or_else(|| of_tags.max());
+        Some(is_on == Some(false))
+    }
+
+    /// What the libraries below `charts` define. As in Helm, the first path in the alphabet wins.
+    fn library_definitions(&self) -> Definitions {
+        let mut helpers: Vec<_> = self
+            .files
+            .iter()
+            .filter(|(path, _)| path.starts_with("charts/") && path.contains("/_"))
+            .collect();
+        helpers.sort_by_key(|(path, _)| (path.matches('/').count(), *path));
+
+        let mut definitions = Definitions::new();
+        for (_, place) in helpers.into_iter().rev() {
+            parse(&self.traced(*place), &mut definitions);
+        }
+        definitions
+    }
+
+    /// The values of the chart, on top of those of its libraries.
+    fn default_values(&self) -> Option<Value> {
+        let of_libraries = self.files.iter().filter_map(|(path, _)| {
+            let name = path.strip_prefix("charts/")?.strip_suffix("/values.yaml")?;
+            Some((name.to_owned(), self.read_yaml(path)?))
+        });
+        Value::map(of_libraries.collect())?.overlaid(&self.read_yaml("values.yaml")?)
     }
 
     fn has_file(&self, path: &str) -> bool {
@@ -162,7 +223,7 @@ impl<'a> ParsedChart<'a> {
     pub(super) fn new(files: &ChartFiles<'a>) -> Option<Self> {
         let description = files.read_yaml("Chart.yaml")?;
         let name = description.field("name")?.printed_text()?;
-        let mut definitions = Definitions::new();
+        let mut definitions = files.library_definitions();
         let mut templates = Vec::new();
         let mut other_files = Map::new();
 
@@ -186,7 +247,7 @@ impl<'a> ParsedChart<'a> {
 
         let outer = files.read_yaml(OUTER_VALUES)?;
         let global = Value::map_of([("global", outer.field("global")?)])?;
-        let mut values = files.read_yaml("values.yaml")?;
+        let mut values = files.default_values()?;
         if outer.field(&name)?.is_true() {
             values = values.overlaid(&outer.field(&name)?)?;
         }

@@ -1,0 +1,215 @@
+//! Checks a Dockerfile by itself. One that a search finds only appears in the report if it has a fault.
+
+use super::account_permissions::{ProjectScope, scope_of};
+use super::assessed::LoadOptions;
+use super::cache::Cache;
+use super::containers::{read_text, services_of};
+use super::directory_names::is_old_copy;
+use super::embedded;
+use super::file_text::{FileText, LoadedConfigs};
+use super::files_around::{is_script, is_yaml};
+use super::workload_checks::own_image;
+use crate::cli::shared::TargetArgs;
+use crate::config::dockerfile::{self, BuiltImage, is_dockerfile_name};
+use crate::config::manifest::{
+    ContainerFault, FaultKind, ImageVersion, Manifest, contains_any, dockerfile_faults, file_name,
+};
+use crate::config::{Source, decode};
+use crate::error::Error;
+use crate::io::{Bounds, ConfigFile};
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+
+/// With more scripts and manifests, fctl does not find out how a project builds its images.
+const MOST_FILES: usize = 3_000;
+
+/// Docker itself sets these arguments.
+const PLATFORM_ARGUMENTS: [&str; 6] = [
+    "BUILDARCH",
+    "BUILDPLATFORM",
+    "TARGETARCH",
+    "TARGETOS",
+    "TARGETPLATFORM",
+    "TARGETVARIANT",
+];
+
+pub(super) fn is_dockerfile(file: &ConfigFile) -> bool {
+    !file.by_directory
+        && is_dockerfile_name(file_name(&file.given))
+        && !is_yaml(Path::new(&file.given))
+}
+
+pub(crate) fn is_searched_dockerfile(file: &ConfigFile) -> bool {
+    file.by_walk && is_dockerfile(file)
+}
+
+/// # Errors
+/// Fails for a named file that fctl cannot check. A search gets no configuration instead.
+pub(super) fn load(
+    text: &FileText<'_>,
+    args: &TargetArgs,
+    options: LoadOptions,
+) -> Result<LoadedConfigs, Error> {
+    let content = decode::decode_text(text.bytes).text;
+    let (image, mut faults) = match find_faults(&content) {
+        Ok(found) => found,
+        Err(_) if text.file.by_walk => return Ok(Vec::new()),
+        Err(reason) => {
+            return Err(Error::NotJudged {
+                path: text.name.clone(),
+                reason: reason.to_owned(),
+                help: "`fctl explain MA027` says which Dockerfiles fctl checks".into(),
+            });
+        }
+    };
+
+    if text.file.by_walk {
+        faults = faults_for_search(text, &content, &image, faults).unwrap_or_default();
+        if faults.is_empty() {
+            return Ok(Vec::new());
+        }
+    }
+    let manifest = Manifest::of_dockerfile(faults, &content, ImageVersion::of(&image.base));
+    let source = Source::new(text.name.as_str(), content);
+    Ok(embedded::assess(
+        &source, manifest, text.file, args, options,
+    ))
+}
+
+/// The image and its faults, or the reason why they are not known.
+fn find_faults(content: &str) -> Result<(BuiltImage, Vec<ContainerFault>), &'static str> {
+    if content.contains("{{") {
+        return Err("this Dockerfile is a template");
+    }
+    let with_default: HashSet<&str> = arguments(content)
+        .filter_map(|text| Some(text.split_once('=')?.0))
+        .collect();
+    if arguments(content).any(|text| !text.contains('=') && !with_default.contains(text)) {
+        return Err("an `ARG` of this Dockerfile has no default");
+    }
+
+    let image = dockerfile::read(content, None, &[]).ok_or("this Dockerfile has no `FROM`")?;
+    if !image.has_usual_size() {
+        return Err("this Dockerfile copies too many files");
+    }
+    let mut faults = dockerfile_faults(content, &image)
+        .ok_or("the last stage is not based on an image of the Flink project")?;
+
+    // A volume or another image can add the library that a connector lacks.
+    faults.retain(|fault| {
+        !matches!(
+            fault.kind,
+            FaultKind::ThinConnector { .. }
+                | FaultKind::OldConnector {
+                    is_flink_2: false,
+                    ..
+                }
+        )
+    });
+    Ok((image, faults))
+}
+
+/// `NAME` or `NAME=DEFAULT` for each `ARG` that can choose a version.
+fn arguments(dockerfile: &str) -> impl Iterator<Item = &str> {
+    let all = dockerfile
+        .lines()
+        .filter_map(|line| line.trim().strip_prefix("ARG "));
+    all.filter(|text| {
+        !PLATFORM_ARGUMENTS.contains(text) && !text.to_lowercase().ends_with("_proxy")
+    })
+}
+
+/// The faults that no finding in another file covers. `None` if the project may not build the Dockerfile
+/// as it is written.
+fn faults_for_search(
+    text: &FileText<'_>,
+    content: &str,
+    image: &BuiltImage,
+    mut faults: Vec<ContainerFault>,
+) -> Option<Vec<ContainerFault>> {
+    static KNOWN: Cache<ProjectScope, Option<ProjectBuilds>> = Cache::new();
+
+    if faults.is_empty() || is_old_copy(&text.name) {
+        return None;
+    }
+
+    let bounds = &text.file.bounds;
+    let path = bounds.real_path(text.path.as_deref()?)?;
+    let scope = scope_of(&path, bounds)?;
+    let builds = KNOWN.get(scope.clone(), || ProjectBuilds::read(&scope, bounds));
+    let builds = Option::as_ref(&builds).filter(|builds| !builds.can_change(content))?;
+
+    faults.retain(|fault| match fault.kind {
+        FaultKind::UnpublishedConnector { .. }
+        | FaultKind::AptWithoutRoot { .. }
+        | FaultKind::ManagedPython { .. } => true,
+        _ if builds.of_services.contains(&path) => false,
+        FaultKind::FailingBuild(_) => true,
+        _ => !builds.of_objects.contains(image),
+    });
+    Some(faults)
+}
+
+/// How a project builds its images.
+#[derive(Default)]
+struct ProjectBuilds {
+    /// The Dockerfiles of compose files.
+    of_services: Vec<PathBuf>,
+    /// The images of FlinkDeployments.
+    of_objects: Vec<BuiltImage>,
+    /// True if a script, a page or a YAML file gives a build an argument.
+    has_arguments: bool,
+}
+
+impl ProjectBuilds {
+    /// `None` if the project is too large.
+    fn read(scope: &ProjectScope, bounds: &Bounds) -> Option<Self> {
+        let mut paths = Some(scope.files())
+            .filter(|project| project.is_complete)?
+            .files;
+        let mut builds = Self {
+            has_arguments: paths.iter().any(|path| path.ends_with("docker-bake.hcl")),
+            ..Self::default()
+        };
+        paths.retain(|path| is_yaml(path) || is_script(path));
+        if paths.len() > MOST_FILES {
+            return None;
+        }
+
+        for path in &paths {
+            builds.add_file(path, &read_text(path).unwrap_or_default(), bounds);
+        }
+        Some(builds)
+    }
+
+    fn add_file(&mut self, path: &Path, text: &str, bounds: &Bounds) {
+        self.has_arguments |= contains_any(text, &["build-arg", "build_arg", "buildArg"]);
+        if !is_yaml(path) {
+            return;
+        }
+
+        if text.contains("build:") {
+            self.has_arguments |= text.contains("args:");
+            let services = services_of(path, bounds).into_iter();
+            self.of_services
+                .extend(services.filter_map(|service| service.dockerfile.clone()));
+        }
+        if text.contains("kind: FlinkDeployment") {
+            let images = text
+                .lines()
+                .filter_map(|line| line.trim().strip_prefix("image: "));
+            let names = images
+                .take(10)
+                .filter_map(|rest| rest.split([' ', '"', '\'']).find(|name| !name.is_empty()));
+            let own =
+                names.filter(|name| !ImageVersion::of(name).is_some_and(|image| image.is_official));
+            self.of_objects
+                .extend(own.filter_map(|name| own_image(path, name, bounds)));
+        }
+    }
+
+    /// True if a build can have other versions than the Dockerfile shows.
+    fn can_change(&self, dockerfile: &str) -> bool {
+        self.has_arguments && arguments(dockerfile).next().is_some()
+    }
+}

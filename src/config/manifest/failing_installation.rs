@@ -1,0 +1,114 @@
+//! Finds commands of a Dockerfile that cannot install their packages in Flink's image.
+
+use super::container_fault::FaultKind;
+use super::container_user::ContainerUser;
+use super::image::ImageVersion;
+use super::template::contains_any;
+use crate::config::dockerfile::BuiltImage;
+
+/// The first Flink version whose images have Ubuntu 24.04.
+const FIRST_WITH_MANAGED_PYTHON: (u32, u32) = (2, 2);
+
+/// Parts of commands and paths that allow pip to install, or that can bring another Python.
+const PIP_EXCEPTIONS: [&str; 22] = [
+    " -t ",
+    " path=",
+    "--prefix",
+    "--python",
+    "--root",
+    "--target",
+    ".sh",
+    "<<",
+    "activate",
+    "alternatives",
+    "break",
+    "conda",
+    "deadsnakes",
+    "external",
+    "pip.conf",
+    "pip_config",
+    "pip_prefix",
+    "pip_target",
+    "pyenv",
+    "uv ",
+    "venv",
+    "virtualenv",
+];
+
+/// `apt-get update` for a command that only root may run.
+pub(super) fn apt_command(command: &str) -> Option<String> {
+    let mut words = plain_words(command);
+    match (words.next()?, words.next()?) {
+        (program @ ("apt" | "apt-get"), action @ ("update" | "install")) => {
+            Some(format!("{program} {action}"))
+        }
+        _ => None,
+    }
+}
+
+pub(super) fn is_pip_install(command: &str) -> bool {
+    let words: Vec<&str> = plain_words(command).take(3).collect();
+    matches!(
+        words[..],
+        ["pip" | "pip3", "install", _] | ["python" | "python3", "pip", "install"]
+    )
+}
+
+/// The words of a command without its options and variables.
+fn plain_words(command: &str) -> impl Iterator<Item = &str> {
+    let words = command
+        .split_whitespace()
+        .filter(|word| !word.starts_with('-'));
+    words.skip_while(|word| word.contains('='))
+}
+
+/// Reports the first call of apt by the user `flink`.
+pub(super) fn apt_without_root(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
+    let steps = image.required_steps.iter().enumerate();
+    let mut calls = steps.filter(|(_, step)| apt_command(step).is_some());
+    calls.find_map(|(index, _)| {
+        let base = match ContainerUser::named(image.user_of_step(index)) {
+            ContainerUser::Flink => None,
+            ContainerUser::OfImage if base.starts_as_flink() => Some(base.image.clone()),
+            _ => return None,
+        };
+        Some(FaultKind::AptWithoutRoot { base })
+    })
+}
+
+/// Reports `pip install` with the Python of Ubuntu, which only apt may change (PEP 668).
+pub(super) fn managed_python(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
+    let call = image
+        .required_steps
+        .iter()
+        .find(|step| is_pip_install(step))?;
+    let earlier = image.steps.iter().take_while(|step| *step != call);
+    let (of_apt, others): (Vec<&String>, Vec<_>) =
+        earlier.partition(|step| apt_command(step).is_some());
+
+    let paths = image
+        .copies
+        .iter()
+        .flat_map(|copy| [&copy.source, &copy.target]);
+    let may_allow_it = |text: &String| {
+        text.is_empty()
+            || text.starts_with("make")
+            || text.starts_with("/etc")
+            || text.starts_with("/usr/local")
+            || contains_any(&text.to_lowercase(), &PIP_EXCEPTIONS)
+    };
+    let is_refused = base.is_at_least(FIRST_WITH_MANAGED_PYTHON)
+        && of_apt.iter().any(|step| step.contains(" python3-pip"))
+        && image
+            .stage_copies
+            .iter()
+            .all(|copy| copy.target.starts_with("/opt/flink"))
+        && !others
+            .into_iter()
+            .chain([call])
+            .chain(paths)
+            .any(may_allow_it);
+    is_refused.then(|| FaultKind::ManagedPython {
+        base: base.image.clone(),
+    })
+}
