@@ -65,7 +65,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             let others = fault.other_places.iter().copied();
             findings
                 .at(Severity::Warning, fault.place, message)
-                .help(help_text(*size_mb))
+                .help(help_text(subject, *size_mb))
                 .also(others, "the same limit");
         }
     }
@@ -81,7 +81,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             if limit.text.span.is_empty() {
                 check_limit_elsewhere(subject, findings, process, limit, size_mb);
             } else {
-                check_limit(findings, limit, size_mb);
+                check_limit(subject, findings, limit, size_mb);
             }
         }
     }
@@ -93,12 +93,17 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     ] {
         let Some(limit) = limit else { continue };
         if let Some(size_mb) = configured_size_mb(subject, subject.config, role) {
-            check_limit(findings, limit, size_mb);
+            check_limit(subject, findings, limit, size_mb);
         }
     }
 }
 
-fn check_limit(findings: &mut Findings<'_>, limit: &MemoryLimit, size_mb: u64) {
+fn check_limit(
+    subject: &Subject<'_>,
+    findings: &mut Findings<'_>,
+    limit: &MemoryLimit,
+    size_mb: u64,
+) {
     let MemoryLimit { bytes, text } = limit;
     if *bytes < MB {
         let message = format!(
@@ -115,7 +120,7 @@ fn check_limit(findings: &mut Findings<'_>, limit: &MemoryLimit, size_mb: u64) {
                 text.span,
                 limit_text(&text.text, size_mb),
             )
-            .help(help_text(size_mb));
+            .help(help_text(subject, size_mb));
     }
 }
 
@@ -160,7 +165,7 @@ fn check_limit_elsewhere(
     );
     findings
         .entry(Severity::Warning, entry, message)
-        .help(help_text(size_mb));
+        .help(help_text(subject, size_mb));
 }
 
 fn limit_text(limit: &str, size_mb: u64) -> String {
@@ -169,7 +174,12 @@ fn limit_text(limit: &str, size_mb: u64) -> String {
     )
 }
 
-fn help_text(size_mb: u64) -> String {
+fn help_text(subject: &Subject<'_>, size_mb: u64) -> String {
+    if subject.target.older_version().is_some() {
+        return format!(
+            "make the process smaller, or raise the limit well above {size_mb} MiB: the JVM needs memory of its own, too"
+        );
+    }
     format!("raise the limit to {size_mb} MiB or more, or make the process smaller")
 }
 

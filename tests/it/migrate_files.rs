@@ -255,3 +255,24 @@ fn a_value_that_the_new_version_refuses_is_replaced() {
         assert!(!done.stderr.contains("every line keeps"), "{done:#?}");
     }
 }
+
+#[test]
+fn a_file_for_another_program_is_not_converted() {
+    let map = crate::missing_parts::config_map("rest.port: 81");
+    let compose = crate::hidden_faults::with_options("rest.port: 81", "");
+    for (name, content) in [
+        ("map.yaml", map.as_str()),
+        ("flink-conf.yaml", &map),
+        ("config.yaml", &map),
+        ("compose.yaml", &compose),
+        ("values.yaml", "flinkConfiguration:\n  rest.port: '81'\n"),
+    ] {
+        let dir = crate::given_files::repository(&[(name, content)]);
+        let refused = run(&dir, &format!("--in-place {name}")).exits(3);
+        assert!(
+            refused.stderr.contains("a file of their own"),
+            "{refused:#?}"
+        );
+        assert_eq!(text(&dir, name), content);
+    }
+}

@@ -3,7 +3,7 @@
 use crate::field_samples::severities;
 use crate::given_files::{repository, validate};
 use crate::hidden_faults::{GIT, in_compose, with_options};
-use crate::missing_parts::{deployment, first_help, pod};
+use crate::missing_parts::{config_map, deployment, first_help, pod, with_config_map};
 use crate::support::fctl;
 
 #[test]
@@ -237,4 +237,12 @@ fn help_for_a_service_names_what_it_needs() {
         task_manager("env: [{name: JOB_MANAGER_RPC_ADDRESS, value: wren}]")
     );
     assert!(first_help("MA018", "wren.yaml", &with_one_port).ends_with("needs a `name`"));
+}
+
+#[test]
+fn an_old_heap_size_is_not_enough_as_a_limit() {
+    let fields = "args: [taskmanager], resources: {limits: {memory: 2Gi}}";
+    let manifest = config_map("taskmanager.heap.size: 4096m")
+        + &with_config_map("taskmanager", "flink:1.10.1", fields);
+    assert!(first_help("MA016", "wren.yaml", &manifest).contains("well above 4096 MiB"));
 }

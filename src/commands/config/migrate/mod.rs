@@ -11,7 +11,7 @@ use crate::commands::gather;
 use crate::commands::host::{Host, Outcome};
 use crate::config::decode::Encoding;
 use crate::config::migrate::{Migrated, migrate_file};
-use crate::config::{Load, Reader, decode, read};
+use crate::config::{Load, Reader, decode, manifest, read};
 use crate::error::{Error, Exit};
 use crate::flink::Version;
 use crate::flink::removed_values::find_removed;
@@ -99,7 +99,8 @@ fn find_source(given: &str) -> Result<SourceFile, Error> {
     };
 
     let is_yaml = |path: &PathBuf| FileName::of(&path.to_string_lossy()) == FileName::Yaml;
-    if path.as_ref().is_some_and(is_yaml) {
+    if let Some(path) = path.as_ref().filter(|path| is_yaml(path)) {
+        check_only_options(given, &io::Bounds::default().read(path)?)?;
         return nothing_to_convert("this is a config.yaml already");
     }
 
@@ -171,8 +172,30 @@ fn read_source(path: Option<&Path>, host: &mut Host<'_>) -> Result<(String, Vec<
     if let Some(reason) = decode::binary_reason(&bytes, Reader::Legacy) {
         return Err(Error::path(name, reason, "name a flink-conf.yaml"));
     }
+    check_only_options(&name, &bytes)?;
 
     Ok((name, bytes))
+}
+
+/// Fails if the file is a manifest, a compose file or the values of a chart. Its other keys would become options.
+fn check_only_options(name: &str, bytes: &[u8]) -> Result<(), Error> {
+    let text = decode::decode_text(bytes).text;
+    let has_embedded_config = || {
+        manifest::find(&text)
+            .inner
+            .iter()
+            .any(|inner| !inner.is_guess)
+    };
+
+    if manifest::is_object(&text) || FileName::of(name) != FileName::Legacy && has_embedded_config()
+    {
+        return Err(Error::path(
+            name,
+            "this is a file for Kubernetes, Helm or Docker Compose, and not a flink-conf.yaml",
+            "copy Flink's options into a file of their own, convert that, and put the result back",
+        ));
+    }
+    Ok(())
 }
 
 /// Reads the new text as Flink will, and returns the options that then have another effect.
