@@ -118,6 +118,7 @@ impl IgnoreComment {
     }
 }
 
+/// Instructions of a Dockerfile that often continue over several lines.
 const LONG_INSTRUCTIONS: [&str; 4] = ["ADD ", "COPY ", "ENV ", "RUN "];
 
 const MARK: &str = "fctl:";

@@ -237,8 +237,11 @@ impl Text {
     /// of the file with its first value, and the place there.
     pub fn inserted_value(&self, span: Span) -> Option<(usize, Span)> {
         let Rendering { text, files, .. } = self.rendering.as_deref()?;
+        let mut names = files.joined_files.iter().map(|file| &file.name);
+        let chart = names.find_map(|name| name.strip_suffix("Chart.yaml"))?;
+        let templates = format!("{chart}templates/");
         let is_in_template =
-            |(index, _): &(usize, Span)| files.joined_files[*index].name.contains("templates/");
+            |(index, _): &(usize, Span)| files.joined_files[*index].name.starts_with(&templates);
         let in_line = Span::new(
             span.start,
             span.end.min(self.line_at(span.start).end).max(span.start),

@@ -121,7 +121,7 @@ fn check_operator_version(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         "{file} installs operator {major}.{minor}, which does not accept `{word}`: the API server refuses the object"
     );
     findings.at(Severity::Warning, field.span, message).key("spec.flinkVersion").help(format!(
-        "install operator {first_major}.{first_minor} or later, and replace its CRDs: `helm upgrade` keeps the old ones"
+        "install operator {first_major}.{first_minor} or later, and update its CRDs with `kubectl replace`; deleting a CRD would delete all its objects"
     ));
 }
 

@@ -278,3 +278,19 @@ fn a_release_beyond_the_limit_is_named() {
         "{found}"
     );
 }
+
+#[test]
+fn the_name_of_a_folder_does_not_make_values_a_template() {
+    let template = WITH_PORT.replace("{{", "6{{");
+    for (values, code) in [("port: x", 1), ("port: x # fctl: ignore[KY004]", 0)] {
+        let directory = repository(&[
+            ("helm-templates/Chart.yaml", "name: ibis"),
+            ("helm-templates/values.yaml", values),
+            ("helm-templates/templates/map.yaml", &template),
+        ]);
+        fctl(["validate", "-r", ".", "--select", "KY004"])
+            .dir(directory.path())
+            .run()
+            .exits(code);
+    }
+}

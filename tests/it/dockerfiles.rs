@@ -172,7 +172,7 @@ fn apt_needs_root() {
 fn pip_does_not_change_the_python_of_a_new_image() {
     for (tag, before, option, is_refused) in [
         ("2.2.1", "RUN pip3 --version", "", true),
-        ("latest", "COPY pip.conf /root/.pip/", "", false),
+        ("latest", "COPY pip.conf .pip/", "", false),
         ("latest", "", "--user", true),
         ("2.1.1", "", "", false),
         ("latest", "", "--break-system-packages", false),

@@ -27,7 +27,7 @@ const MOVED_CONNECTORS: [(&str, (u32, u32)); 9] = [
 /// `image` is what the Dockerfile with this text builds. `None` unless its base is an image of the Flink project.
 pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Option<Vec<ContainerFault>> {
     let base = official_version(&image.base)?;
-    // `ARG` sets a variable for the commands, too.
+    // pip also sees `ARG PIP_BREAK_SYSTEM_PACKAGES=1`, which is not among the steps of the image.
     let allows_pip = text.contains("PIP_BREAK");
 
     let kinds = build_failures(image)

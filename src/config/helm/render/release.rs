@@ -14,7 +14,7 @@ pub(super) const RELEASE_NAME: &str = "release-name";
 /// The path of the values of the chart around a subchart.
 pub const OUTER_VALUES: &str = "../../values.yaml";
 
-/// The path of the description of that chart.
+/// The path of the `Chart.yaml` of the chart around a subchart.
 pub const OUTER_CHART: &str = "../../Chart.yaml";
 
 /// Stands for the path of the file that `helm install --values` gets.
@@ -117,8 +117,8 @@ impl ChartFiles<'_> {
         Value::map(own)
     }
 
-    /// True if the values of the outer chart turn this subchart off. As in Helm, the first path of
-    /// its `condition` decides that leads to `true` or `false`, and then its `tags` do.
+    /// True if the values of the outer chart turn this subchart off. As in Helm, the first boolean
+    /// that its `condition` names decides. Without one, its `tags` decide.
     fn is_turned_off(&self, name: &str, values: &Value) -> Option<bool> {
         let dependencies = self.read_yaml(OUTER_CHART)?.field("dependencies")?;
         let is_own = |item: &&Value| {
