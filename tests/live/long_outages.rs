@@ -120,7 +120,7 @@ fn serves(zookeeper: &Ensemble) -> bool {
 
 /// An outage of one cluster, and the way back that fctl names: the missing JobManagers first, then the TaskManagers.
 fn confirm(release: &'static str, limits: &str, length: Duration) {
-    let mut zookeeper = Ensemble::start("3.8.4", 1, "maxSessionTimeout=40000");
+    let mut zookeeper = Ensemble::restartable("maxSessionTimeout=40000");
     let mut flink = Cluster::configured(release, &zookeeper.quorum(), limits);
     let job = flink.submit("orders");
     let forecast = Forecast::of(&flink);

@@ -7,6 +7,9 @@ use crate::scenarios::{Forecast, LIMIT, Since, leader, leads, ms, releases, runs
 use crate::zk::Ensemble;
 use std::time::{Duration, Instant};
 
+/// A session that outlasts a restart of the server, which can take 10 s on a busy machine.
+const LONG_SESSION: &str = "high-availability.zookeeper.client.session-timeout: 40000\n";
+
 /// An outage of the whole ensemble; returns the moment of its end.
 fn outage(zookeeper: &mut Ensemble, away: Duration) -> Instant {
     zookeeper.kill(0);
@@ -31,19 +34,17 @@ fn status(flink: &Cluster) -> Run {
     run(&["leader", "status", "--format", "json", "--conf", conf])
 }
 
-/// Short: the leader steps down and leads again. Longer than the session: with Curator 5.4 two JobManagers lead, until
-/// all processes are restarted.
+/// In an outage that is shorter than the session, the leader steps down and leads again.
 #[test]
 #[ignore = "needs Flink and ZooKeeper: tests/run live"]
-fn zookeeper_is_away() {
+fn zookeeper_is_away_briefly() {
     for release in releases("1.20.5") {
-        let mut zookeeper = Ensemble::single("3.8.4");
-        let mut flink = Cluster::configured(release, &zookeeper.quorum(), "");
+        let mut zookeeper = Ensemble::restartable("");
+        let flink = Cluster::configured(release, &zookeeper.quorum(), LONG_SESSION);
         let job = flink.submit("orders");
         let forecast = Forecast::of(&flink);
         let old = leader(&flink);
         let before = Since::now(&flink);
-        // A server on a busy machine needs seconds to come back, and a session ends after 6 s.
         let end = outage(&mut zookeeper, Duration::from_secs(1));
         let seen = forecast.holds("zookeeper-lost", "duration_ms", back(&flink, &job, end));
         let log = before.log(&flink, old);
@@ -55,6 +56,18 @@ fn zookeeper_is_away() {
             "the log says something else"
         );
         println!("Flink {release}, ZooKeeper away for 1 s: RUNNING again {seen} after its return");
+    }
+}
+
+/// After an outage that is longer than the session, two JobManagers with Curator 5.4 lead until all processes are restarted.
+#[test]
+#[ignore = "needs Flink and ZooKeeper: tests/run live"]
+fn zookeeper_is_away_for_longer_than_a_session() {
+    for release in releases("1.20.5") {
+        let mut zookeeper = Ensemble::restartable("");
+        let mut flink = Cluster::configured(release, &zookeeper.quorum(), "");
+        let job = flink.submit("orders");
+        let forecast = Forecast::of(&flink);
         let stops = forecast.row("zookeeper-lost")["stops"].as_str();
         let end = outage(&mut zookeeper, Duration::from_secs(12));
         let splits = stops.is_some_and(|s| s.contains("two leaders"));
@@ -65,7 +78,7 @@ fn zookeeper_is_away() {
         std::thread::sleep(Duration::from_secs(15));
         let both = leads(&flink, 0) && leads(&flink, 1);
         println!(
-            "  away for 12 s, twice the session: {} after its return",
+            "Flink {release}, ZooKeeper away for 12 s, twice the session: {} after its return",
             if both { "two leaders" } else { "one leader" }
         );
         assert_eq!(both, splits, "two leaders: seen {both}, forecast {splits}");
@@ -140,18 +153,15 @@ fn refuses_two_leaders(flink: &Cluster) {
 
 /// With `tolerate-suspended-connections` nothing happens in an outage that is shorter than the session.
 ///
-/// The session is long: on a busy machine it takes seconds until the server is back and found again. The job takes no
-/// checkpoint meanwhile, so that the election alone matters.
+/// The job takes no checkpoint meanwhile, so that the election alone matters.
 #[test]
 #[ignore = "needs Flink and ZooKeeper: tests/run live"]
 fn zookeeper_is_away_and_tolerated() {
-    let mut zookeeper = Ensemble::single("3.8.4");
-    let extra = "high-availability.zookeeper.client.tolerate-suspended-connections: true\n\
-                 high-availability.zookeeper.client.session-timeout: 40000\n";
-    // A server that is just starting can accept a connection and never answer it (3.8.4: an exception while it closes it).
-    // The client then waits its session's time, divided by the addresses it knows: with one address, the session is lost.
-    let twice = [zookeeper.quorum(), zookeeper.quorum()].join(",");
-    let flink = Cluster::configured("1.20.5", &twice, extra);
+    let mut zookeeper = Ensemble::restartable("");
+    let extra = format!(
+        "{LONG_SESSION}high-availability.zookeeper.client.tolerate-suspended-connections: true\n"
+    );
+    let flink = Cluster::configured("1.20.5", &zookeeper.quorum(), &extra);
     let job = flink.submit_every("orders", "3600000");
     back(&flink, &job, Instant::now());
     let forecast = Forecast::of(&flink);

@@ -62,7 +62,7 @@ impl Yarn {
             http: [port(), port()],
             managers: [None, None],
             node: None,
-            zookeeper: Ensemble::start("3.8.4", 1, "tickTime=1000"),
+            zookeeper: Ensemble::restartable("tickTime=1000"),
             kerberos,
             dir: Dir::new("yarn"),
         };

@@ -36,6 +36,16 @@ impl Ensemble {
         Self::start(version, 1, "")
     }
 
+    /// One server for a test that starts it again while clients keep their sessions.
+    ///
+    /// It is a quorum of one. A standalone server accepts connections before it has a database, fails to close them, and
+    /// never answers. The client then waits until its session is lost.
+    pub(crate) fn restartable(extra: &str) -> Self {
+        let (quorum, election) = (port(), port());
+        let member = format!("standaloneEnabled=false\nserver.1=127.0.0.1:{quorum}:{election}");
+        Self::start("3.8.4", 1, &format!("{member}\n{extra}"))
+    }
+
     /// `count` servers, with further lines of zoo.cfg.
     pub(crate) fn start(version: &str, count: usize, extra: &str) -> Self {
         Self::of(version, count, extra, Vec::new())
