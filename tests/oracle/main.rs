@@ -23,6 +23,7 @@ mod ha_files;
 mod hadoop;
 mod images;
 mod jars;
+mod jobs;
 mod jvm_flags;
 mod latch;
 mod legacy;
