@@ -7,7 +7,8 @@ use super::subject::Subject;
 use super::weaken;
 use crate::report::Diagnostic;
 
-pub(super) fn run(
+/// Runs every selected rule on one file. The findings are in the order of the file.
+pub fn run(
     rules: &[&'static Rule],
     subject: &Subject<'_>,
     selection: &Selection,

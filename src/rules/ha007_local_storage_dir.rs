@@ -126,7 +126,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         Severity::Warning
     };
     let help = help_text(subject, name, reason);
-    let message = format!("`{name}` {}", reason.text(has_ha));
+    let message = format!("`{}` {}", entry.key, reason.text(has_ha));
     let finding = findings.value(severity, entry, message).help(help);
 
     let masters = subject.target.masters.as_ref();

@@ -71,7 +71,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             ),
             FaultKind::NeedsRoot { command } => (
                 format!(
-                    "`{command}` needs root, but the image's start script runs it as the user flink: the container exits at once"
+                    "`{command}` needs root, but the image runs it as the user flink: the container exits at once"
                 ),
                 "install the packages in a Dockerfile; `user: root` does not help before Flink 2.2",
                 "the same command",

@@ -3,6 +3,7 @@
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{FaultKind, ServiceFault};
 use crate::report::Severity;
+use std::num::NonZeroU16;
 
 pub(super) static RULE: Rule = Rule {
     id: "MA018",
@@ -90,7 +91,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         };
         findings
             .at(severity, fault.place, message_text(service_fault))
-            .help(help_text(service_fault));
+            .help(help_text(subject, service_fault));
     }
 }
 
@@ -139,11 +140,9 @@ fn message_text(fault: &ServiceFault) -> String {
     }
 }
 
-fn help_text(fault: &ServiceFault) -> String {
+fn help_text(subject: &Subject<'_>, fault: &ServiceFault) -> String {
     match fault {
-        ServiceFault::NoServiceAtAll { called } => format!(
-            "add a Service `{called}` that selects the JobManager, with the ports 6123 and 6124; Flink needs `blob.server.port: 6124` for the second"
-        ),
+        ServiceFault::NoServiceAtAll { called } => new_service_text(subject, called),
         ServiceFault::Refused { help, .. } => (*help).to_owned(),
         ServiceFault::NoService { called, existing } => {
             format!("rename the Service {existing} to `{called}`")
@@ -169,6 +168,24 @@ fn help_text(fault: &ServiceFault) -> String {
             "set `blob.server.port: 6124`, and add port 6124 to the Service; each of its ports needs a `name`".to_owned()
         }
     }
+}
+
+fn new_service_text(subject: &Subject<'_>, name: &str) -> String {
+    let port_of = |key| {
+        subject
+            .config
+            .get(key)?
+            .text()
+            .trim()
+            .parse::<NonZeroU16>()
+            .ok()
+    };
+    let rpc = port_of("jobmanager.rpc.port").map_or(6123, NonZeroU16::get);
+    let blob = match port_of("blob.server.port") {
+        Some(port) => port.to_string(),
+        None => "6124; Flink needs `blob.server.port: 6124` for the second".to_owned(),
+    };
+    format!("add a Service `{name}` that selects the JobManager, with the ports {rpc} and {blob}")
 }
 
 /// `port 6123`, `the ports 6123 and 6124`.

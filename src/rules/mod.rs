@@ -38,9 +38,10 @@ mod cp008_checkpoints_in_memory;
 mod cp009_split_directory;
 mod cp010_unshared_directory;
 mod cp011_unwritable_volume;
+mod cp012_unfinished_files;
 mod effects;
 mod explained;
-mod file_checks;
+pub mod file_checks;
 mod findings;
 mod ha001_inactive_ha_keys;
 mod ha002_unknown_ha_mode;
@@ -149,6 +150,7 @@ mod ma024_old_job;
 mod ma025_missing_jar;
 mod ma026_unstartable_job;
 mod ma027_failing_dockerfile;
+mod ma028_unreached_kafka;
 mod merged_findings;
 mod misread;
 pub mod mitigations;
@@ -274,7 +276,6 @@ pub use selection::Selection;
 pub use store::{StoreSubject, StoredJob, UnseenPointers, Upgrade};
 pub use subject::Subject;
 
-use crate::report::Diagnostic;
 use crate::words::usual_word;
 
 /// Every rule, in the order of the ids.
@@ -311,6 +312,7 @@ pub static RULES: &[&Rule] = &[
     &cp009_split_directory::RULE,
     &cp010_unshared_directory::RULE,
     &cp011_unwritable_volume::RULE,
+    &cp012_unfinished_files::RULE,
     &ha001_inactive_ha_keys::RULE,
     &ha002_unknown_ha_mode::RULE,
     &ha003_missing_storage_dir::RULE,
@@ -400,6 +402,7 @@ pub static RULES: &[&Rule] = &[
     &ma025_missing_jar::RULE,
     &ma026_unstartable_job::RULE,
     &ma027_failing_dockerfile::RULE,
+    &ma028_unreached_kafka::RULE,
     &rs001_disabled_restart::RULE,
     &rs002_implicit_strategy::RULE,
     &rs003_no_default_restart::RULE,
@@ -502,9 +505,4 @@ pub fn find(text: &str) -> Option<&'static Rule> {
         .iter()
         .copied()
         .find(|rule| rule.id.eq_ignore_ascii_case(&word) || rule.name == word)
-}
-
-/// Runs every selected rule on one file. The findings are in the order of the file.
-pub fn run(subject: &Subject<'_>, selection: &Selection) -> Vec<Diagnostic> {
-    file_checks::run(RULES, subject, selection)
 }

@@ -236,6 +236,13 @@ fn a_dockerfile_can_be_named() {
 }
 
 #[test]
+fn a_dockerfile_can_come_from_standard_input() {
+    let command = fctl(["validate", "--stdin-filename", "Dockerfile", "-"]);
+    let run = command.stdin(OLD_PLUGIN).run().exits(1);
+    assert!(run.stdout.contains("MA015"), "{run:#?}");
+}
+
+#[test]
 fn root_stays_root_from_flink_2_2_on() {
     let with_volume = "command: jobmanager, volumes: ['wren:/wren'], environment: {FLINK_PROPERTIES: 'state.checkpoints.dir: file:///wren'}";
     let with_apt = "command: [bash, -c, 'apt-get update && flink list']";

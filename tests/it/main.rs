@@ -47,6 +47,7 @@ mod history;
 mod hostile;
 mod house;
 mod image_defaults;
+mod job_code;
 mod kubernetes;
 mod latest;
 mod layouts;

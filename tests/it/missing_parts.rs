@@ -2,7 +2,7 @@
 
 use crate::field_samples::severities;
 use crate::given_files::{repository, validate};
-use crate::hidden_faults::{cluster, in_compose, with_options};
+use crate::hidden_faults::{GIT, cluster, in_compose, with_options};
 
 const NONE: [&str; 0] = [];
 
@@ -441,4 +441,39 @@ fn a_directory_on_s3_needs_a_bucket() {
             "{directory}"
         );
     }
+}
+
+#[test]
+fn a_new_service_gets_the_configured_ports() {
+    // Between quotes, YAML needs an empty line for a line break.
+    let options = [
+        "jobmanager.rpc.address: flink-wren",
+        "jobmanager.rpc.port: 7001",
+        "blob.server.port: 7002",
+    ]
+    .join("\n\n    ");
+    let pods = ["jobmanager", "taskmanager"]
+        .map(|role| with_config_map(role, "flink:1.18.1", &format!("args: [{role}]")));
+    let directory = repository(&[GIT, ("wren.yaml", &(config_map(&options) + &pods.concat()))]);
+
+    let report = validate(directory.path(), &["--select", "MA018", "-r", "."]).json();
+    assert_eq!(
+        report["diagnostics"][0]["help"],
+        "add a Service `flink-wren` that selects the JobManager, with the ports 7001 and 7002"
+    );
+}
+
+#[test]
+fn a_local_directory_is_named_as_in_the_file() {
+    let key = "high-availability.zookeeper.storageDir";
+    let text = format!("high-availability: zookeeper\n{key}: /wren\n");
+    let directory = repository(&[("flink-conf.yaml", &text)]);
+
+    let report = validate(directory.path(), &["--select", "HA007", "."]).json();
+    assert!(
+        report["diagnostics"][0]["message"]
+            .to_string()
+            .contains(key),
+        "{report:#}"
+    );
 }

@@ -10,18 +10,15 @@ import org.apache.flink.configuration.Configuration;
 import org.apache.flink.connector.file.sink.FileSink;
 import org.apache.flink.core.fs.Path;
 import org.apache.flink.runtime.jobgraph.JobGraph;
-import org.apache.flink.runtime.jobmaster.JobResult;
 import org.apache.flink.runtime.minicluster.MiniCluster;
 import org.apache.flink.runtime.minicluster.MiniClusterConfiguration;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.functions.sink.filesystem.bucketassigners.BasePathBucketAssigner;
 import org.apache.flink.streaming.api.functions.sink.filesystem.rollingpolicies.DefaultRollingPolicy;
-import org.apache.flink.util.ExceptionUtils;
 
-/** Runs jobs on clusters in this process, and prints one line for each. The argument is a directory for their files. */
+/** Runs jobs on a cluster in this process, and prints one line for each. The argument is a directory for their files. */
 public final class Jobs {
     private static final String HOST = "127.0.0.1";
-    private static final int PARALLELISM = 3;
     private static final int ROLLED_FILES = 20;
     private static final long LIMIT_MS = 300_000;
 
@@ -38,20 +35,18 @@ public final class Jobs {
 
     private static void runJobs(File root) {
         try {
-            MiniCluster cluster = startCluster(PARALLELISM, LIMIT_MS);
+            MiniCluster cluster = startCluster();
             Configuration checkpoints = new Configuration();
             checkpoints.setString("execution.checkpointing.interval", "100 ms");
 
             System.out.println("no checkpoints: " + filesText(cluster, new Configuration(), new File(root, "without")));
             System.out.println("checkpoints: " + filesText(cluster, checkpoints, new File(root, "with")));
-            System.out.println("3 slots: " + outcomeText(cluster, new File(root, "three")));
-            System.out.println("2 slots: " + outcomeText(startCluster(2, 1_000), new File(root, "two")));
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private static MiniCluster startCluster(int slots, long slotTimeoutMs) throws Exception {
+    private static MiniCluster startCluster() throws Exception {
         Configuration options = new Configuration();
         for (String key : Arrays.asList("rest.address", "rest.bind-address", "jobmanager.bind-host", "taskmanager.bind-host")) {
             options.setString(key, HOST);
@@ -60,16 +55,10 @@ public final class Jobs {
             options.setString(key, String.valueOf(LIMIT_MS));
         }
         options.setString("rest.bind-port", "0");
-        options.setString("slot.request.timeout", String.valueOf(slotTimeoutMs));
 
         MiniCluster cluster = new MiniCluster(
-                new MiniClusterConfiguration.Builder().setConfiguration(options).setNumSlotsPerTaskManager(slots).build());
+                new MiniClusterConfiguration.Builder().setConfiguration(options).setNumSlotsPerTaskManager(2).build());
         cluster.start();
-
-        // A job must not fail only because the TaskManager registers late.
-        while (cluster.requestClusterOverview().get().getNumSlotsTotal() < slots) {
-            Thread.sleep(20);
-        }
         return cluster;
     }
 
@@ -100,23 +89,6 @@ public final class Jobs {
 
     private static boolean hasFinishedFile(File directory) {
         return Arrays.stream(directory.list()).anyMatch(name -> !name.startsWith(".") || !name.contains(".inprogress"));
-    }
-
-    /** How a job in streaming mode ends, such as `finished`. */
-    private static String outcomeText(MiniCluster cluster, File directory) throws Exception {
-        StreamExecutionEnvironment env = new StreamExecutionEnvironment(new Configuration());
-        env.setParallelism(PARALLELISM);
-        // Without an exchange of data, the subtasks could use the slots one after the other.
-        env.fromSequence(1, 9).rebalance().sinkTo(sinkWithFilePerRow(directory));
-        JobGraph job = env.getStreamGraph().getJobGraph();
-        cluster.submitJob(job).get();
-
-        JobResult result = cluster.requestJobResult(job.getJobID()).get();
-        if (result.isSuccess()) {
-            return "finished";
-        }
-        String trace = ExceptionUtils.stringifyException(result.getSerializedThrowable().get());
-        return trace.contains("NoResourceAvailableException") ? "NoResourceAvailableException" : trace;
     }
 
     private static <T> FileSink<T> sinkWithFilePerRow(File directory) {

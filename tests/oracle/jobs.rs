@@ -1,4 +1,4 @@
-//! What a streaming job needs: checkpoints to finish its files (CP012), and enough slots (MA028).
+//! A streaming job needs checkpoints to finish its files (CP012).
 
 use crate::jars::class_path;
 use crate::scratch;
@@ -9,13 +9,11 @@ const PROGRAM: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/oracle/Jobs.ja
 const OUTCOMES: &str = "\
 no checkpoints: only hidden .inprogress files
 checkpoints: finished files
-3 slots: finished
-2 slots: NoResourceAvailableException
 ";
 
 #[test]
 #[ignore = "needs Flink's jars: tests/run oracle"]
-fn a_stream_needs_checkpoints_for_its_files_and_enough_slots() {
+fn a_stream_needs_checkpoints_for_its_files() {
     for release in ["1.12.5", "2.3.0"] {
         let directory = scratch();
         let jars = [class_path(release), class_path(&format!("{release}/more"))];

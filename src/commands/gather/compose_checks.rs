@@ -8,6 +8,7 @@ use super::files_around::{
     any_file_around, is_created_by_docker, is_never_created, is_script, is_used_alone, is_yaml,
     may_be_merged,
 };
+use super::job_checks::find_job_fault;
 use super::job_code::JobCode;
 use super::job_directory::job_directory_fault;
 use super::missing_jars::missing_jar;
@@ -153,6 +154,9 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
         FaultKind::UncheckedService { service } => {
             fault.kind =
                 other_version(file, service).or_else(|| submission_fault(file, service))?;
+        }
+        FaultKind::PendingJobCheck(check) => {
+            fault.kind = FaultKind::Job(find_job_fault(file, *check)?);
         }
         FaultKind::UncheckedJars => *fault = missing_jar(file, fault.place)?,
         _ => {}

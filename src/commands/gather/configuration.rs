@@ -228,7 +228,7 @@ fn read_configs(
     };
 
     // Other commands than `validate` need options, and a Dockerfile has none.
-    if is_dockerfile(text.file)
+    if is_dockerfile(text.file, &text.name)
         && (text.file.by_walk || options.uses_readers && !text.is_read_by_flink(args))
     {
         return single_dockerfile::load(&text, args, options);

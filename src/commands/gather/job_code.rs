@@ -9,6 +9,7 @@ use super::job_version::named_version;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::dockerfile;
 use crate::config::manifest::{FaultKind, contains_any, file_name, path_of_file_uri};
+use crate::flink::job_source::is_kafka_job;
 use crate::flink::version::NamedVersion;
 use crate::flink::{Version, options, removed_classes};
 use crate::io::ConfigFile;
@@ -58,6 +59,8 @@ const SETS_STORAGE: [&str; 8] = [
 pub(super) struct JobCode {
     /// The files in which a job gets its environment.
     jobs: Vec<PathBuf>,
+    /// The files with code for Flink that uses Kafka.
+    pub(super) kafka_jobs: Vec<PathBuf>,
     /// The scripts, pages and settings that name the interval of checkpoints. `None` if fctl has not read
     /// all of them.
     files_with_interval: Option<Vec<PathBuf>>,
@@ -66,7 +69,9 @@ pub(super) struct JobCode {
     /// The files with the code that turns them on.
     checkpointing_jobs: Vec<PathBuf>,
     /// The directories with a compose file that starts Flink.
-    cluster_directories: Vec<PathBuf>,
+    pub(super) cluster_directories: Vec<PathBuf>,
+    /// True if a manifest or a chart starts Flink.
+    pub(super) has_kubernetes_cluster: bool,
     /// True if a script, a page or a setting names the option with their directory.
     has_directory_option: bool,
     /// The places that jobs choose for their checkpoints, each with the files of these jobs. `None` stands
@@ -166,6 +171,9 @@ impl JobCode {
                 code.cluster_directories
                     .extend(path.parent().map(Path::to_owned));
             }
+            code.has_kubernetes_cluster |= is_yaml(path)
+                && text.contains("kind:")
+                && contains_any(&text, &["taskmanager", "FlinkDeployment"]);
             code.has_directory_option |= lines_with(&text, &SETS_STORAGE).next().is_some();
             lines_with(&text, &[options::INTERVAL]).next().is_some()
         };
@@ -257,6 +265,9 @@ impl JobCode {
         if lines_with(&text, &STARTS_JOB).next().is_some() {
             self.jobs.push(path.to_owned());
         }
+        if is_kafka_job(&text) {
+            self.kafka_jobs.push(path.to_owned());
+        }
         if lines_with(&text, &TURNS_ON).next().is_some() {
             self.turns_checkpoints_on = true;
             self.checkpointing_jobs.push(path.to_owned());
@@ -334,7 +345,7 @@ fn has_other_cluster(project: &ProjectFiles) -> bool {
 }
 
 /// Removes the comments that begin a line with `/*`. Elsewhere, these signs can be part of a path.
-fn without_block_comments(text: &str) -> String {
+pub(super) fn without_block_comments(text: &str) -> String {
     let mut is_comment = false;
     let code = text.lines().filter(|line| {
         is_comment |= line.trim_start().starts_with("/*");

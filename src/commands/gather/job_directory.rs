@@ -111,7 +111,7 @@ fn main_classes(text: &str) -> Vec<&str> {
 }
 
 /// The directory of a compose file, or the one above `docker` and similar directories.
-fn project_of(compose_file: &Path) -> Option<&Path> {
+pub(super) fn project_of(compose_file: &Path) -> Option<&Path> {
     let directory = compose_file.parent()?;
     let name = directory.file_name().unwrap_or_default().to_string_lossy();
     if is_compose_directory(&name) {

@@ -132,7 +132,7 @@ fn missing_connector(
 }
 
 /// The files and directories of the host that a service mounts, or that its Dockerfile copies.
-fn given_paths(service: &DescribedContainer) -> Vec<PathBuf> {
+pub(super) fn given_paths(service: &DescribedContainer) -> Vec<PathBuf> {
     let copies = service.built_image.iter().flat_map(|image| &image.copies);
     let copied = copies.filter_map(|copy| service.path_of_copy(&copy.source));
     let all = service.host_paths.iter().cloned().chain(copied);

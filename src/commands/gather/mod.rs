@@ -28,6 +28,7 @@ mod files_around;
 mod flink_file;
 mod helmfile;
 mod ignored_lines;
+mod job_checks;
 mod job_code;
 mod job_directory;
 pub(crate) mod job_managers;

@@ -33,14 +33,12 @@ const PLATFORM_ARGUMENTS: [&str; 6] = [
     "TARGETVARIANT",
 ];
 
-pub(super) fn is_dockerfile(file: &ConfigFile) -> bool {
-    !file.by_directory
-        && is_dockerfile_name(file_name(&file.given))
-        && !is_yaml(Path::new(&file.given))
+pub(super) fn is_dockerfile(file: &ConfigFile, name: &str) -> bool {
+    !file.by_directory && is_dockerfile_name(file_name(name)) && !is_yaml(Path::new(name))
 }
 
 pub(crate) fn is_searched_dockerfile(file: &ConfigFile) -> bool {
-    file.by_walk && is_dockerfile(file)
+    file.by_walk && is_dockerfile(file, &file.given)
 }
 
 /// # Errors

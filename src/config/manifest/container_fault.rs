@@ -1,5 +1,6 @@
 //! What can be wrong with a container, apart from its configuration.
 
+use super::job_fault::{JobCheck, JobFault};
 use super::probe::ClosedPort;
 use super::secret_variable::SecretVariable;
 use super::submission::JobClient;
@@ -43,6 +44,10 @@ pub enum FaultKind {
     /// A service has an image of Flink. `resolve_service_fault` replaces this by a jar that the cluster
     /// lacks, if there is one.
     UncheckedJars,
+    /// A compose file starts one cluster. `resolve_service_fault` replaces this by `Job`, if the check fails.
+    PendingJobCheck(JobCheck),
+    /// A job of the repository does not work on this cluster.
+    Job(JobFault),
     /// A service mounts the jar `source` and `others` more, which the repository does not have.
     MissingJar { source: String, others: usize },
     /// An option for the JVM loads an agent from `path`, which the container does not have.

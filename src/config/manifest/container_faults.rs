@@ -16,6 +16,7 @@ use super::container_start::{
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
 use super::flink_container::{FlinkContainer, FlinkContainers};
 use super::java_agent::missing_agent;
+use super::job_fault::JobCheck;
 use super::job_manager_address::address_faults;
 use super::lost_argument::{colon_in_command, lost_argument, option_without_flag};
 use super::object::Object;
@@ -129,6 +130,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     // The first fault names the configuration, and the caller removes most of these.
     faults.extend(containers.all.iter().filter_map(unchecked_service));
     faults.extend(containers.all.iter().filter_map(own_image_without_command));
+    faults.extend(job_checks(&all).into_iter().flatten());
     faults
 }
 
@@ -205,6 +207,21 @@ fn unchecked_job_code(all: &[ConfiguredContainer<'_>]) -> Option<ContainerFault>
     container
         .is_service()
         .then(|| ContainerFault::new(kind, container.start_place()))
+}
+
+/// The checks of the jobs for the only cluster of a compose file.
+fn job_checks(all: &[ConfiguredContainer<'_>]) -> Option<[ContainerFault; 2]> {
+    let job_manager = only_job_manager(all)?.container;
+    let task_manager = all.iter().find(|c| c.is_task_manager())?.container;
+    let checks = [
+        (JobCheck::Output, job_manager),
+        (JobCheck::Kafka, task_manager),
+    ];
+    job_manager.is_service().then(|| {
+        checks.map(|(check, container)| {
+            ContainerFault::new(FaultKind::PendingJobCheck(check), container.start_place())
+        })
+    })
 }
 
 /// A service of Flink. The caller looks for the jars that the cluster needs.

@@ -1,0 +1,171 @@
+//! Compares the jobs of a repository with the cluster of its compose file.
+
+use super::cache::Cache;
+use super::containers::{DescribedContainer, read_text, services_of};
+use super::files_around::{is_script, is_yaml};
+use super::job_code::{JobCode, without_block_comments};
+use super::job_directory::project_of;
+use super::missing_jars::given_paths;
+use super::project_files::{ProjectFiles, repository_root};
+use crate::config::manifest::{DerivedImage, JobCheck, JobFault, KafkaBroker, contains_any};
+use crate::flink::job_source::{kafka_addresses, streams_into_files, without_comments};
+use crate::io::ConfigFile;
+use std::path::{Path, PathBuf};
+
+/// The first job that fails a check. `file` is the compose file.
+pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<JobFault> {
+    let path = file.bounds.real_path(file.file.as_deref()?)?;
+    let all = services_of(&path, &file.bounds);
+    let of_flink = all
+        .iter()
+        .filter(|service| service.role.is_some() || service.image.is_some());
+    let services: Vec<&DescribedContainer> = of_flink.map(AsRef::as_ref).collect();
+
+    let (root, code) = (repository_root(file)?, JobCode::around(file));
+    let mut jobs = own_jobs(&code, project_of(&path)?, &services).filter_map(|job| {
+        let name = job.strip_prefix(&root).ok()?.display().to_string();
+        Some((name, without_block_comments(&read_text(job)?)))
+    });
+
+    let fault = match check {
+        JobCheck::Output
+            if !code.turns_checkpoints_on
+                && services.iter().all(|service| shows_options(service, &root)) =>
+        {
+            let (job_file, _) = jobs.find(|(_, text)| {
+                contains_any(text, &["FileSink", "filesystem"])
+                    && streams_into_files(&without_comments(text))
+            })?;
+            (!may_turn_checkpoints_on(&root)).then_some(JobFault::UnfinishedFiles { job_file })
+        }
+        JobCheck::Kafka if services.iter().all(|service| service.has_own_localhost) => {
+            let brokers = KafkaBroker::all_in(&read_text(&path)?);
+            jobs.find_map(|(name, text)| {
+                brokers
+                    .iter()
+                    .find_map(|broker| unreached_kafka(broker, &name, &text))
+            })
+        }
+        _ => None,
+    };
+    fault.filter(|_| {
+        !services
+            .iter()
+            .any(|service| service.may_have_other_volumes(&file.bounds))
+    })
+}
+
+/// The jobs below `project`. If the repository has another cluster for them, only those that the containers get.
+fn own_jobs<'a>(
+    code: &'a JobCode,
+    project: &Path,
+    services: &[&DescribedContainer],
+) -> impl Iterator<Item = &'a PathBuf> + use<'a> {
+    let clusters = code
+        .cluster_directories
+        .iter()
+        .filter(|path| path.starts_with(project));
+    let places: Vec<PathBuf> = if clusters.count() > 1 || code.has_kubernetes_cluster {
+        services
+            .iter()
+            .flat_map(|service| given_paths(service))
+            .collect()
+    } else {
+        vec![project.to_owned()]
+    };
+
+    code.kafka_jobs.iter().filter(move |job| {
+        let mut below = places
+            .iter()
+            .filter_map(|place| job.strip_prefix(place).ok());
+        below.any(|below| below.iter().all(|name| name != "tests"))
+    })
+}
+
+fn unreached_kafka(broker: &KafkaBroker, job_file: &str, text: &str) -> Option<JobFault> {
+    let mut wrong = broker.addresses_for_host();
+    let (address, advertised) = wrong.find(|(address, _)| text.contains(address))?;
+    let (code, working) = (without_comments(text), broker.address_for_containers());
+
+    // A job with both addresses can choose between them.
+    let is_used = kafka_addresses(&code).contains(&address.as_str())
+        && !working.iter().any(|other| code.contains(other));
+    is_used.then(|| JobFault::UnreachedKafka {
+        job_file: job_file.to_owned(),
+        address,
+        advertised,
+        working,
+    })
+}
+
+/// False if the image, a variable or a volume can bring options that the repository at `root` does not have.
+fn shows_options(service: &DescribedContainer, root: &Path) -> bool {
+    let derived = service.built_image.as_ref().and_then(DerivedImage::of);
+    let mut targets = service.volumes.iter().map(|volume| &volume.target);
+    let mut files = service.config_files.iter().map(|file| &file.host_path);
+    let mounts_options =
+        targets.any(|target| target.starts_with("/opt/flink/conf") && !target.contains("log"));
+
+    (service.has_official_image || derived.is_some())
+        && (!mounts_options || files.any(|path| path.starts_with(root) && path.is_file()))
+        && !service.variables.hides_properties
+        && service.variables.config_directory.is_none()
+}
+
+/// True if any code or setting of a repository speaks of it, in whatever spelling, or cannot be read.
+fn may_turn_checkpoints_on(root: &Path) -> bool {
+    const MOST_FILES: usize = 1_000;
+    const CODE: [&str; 9] = [
+        "conf",
+        "ini",
+        "java",
+        "kt",
+        "properties",
+        "py",
+        "scala",
+        "sql",
+        "toml",
+    ];
+    /// Large files with these extensions are data.
+    const MAYBE_DATA: [&str; 3] = ["json", "txt", "xml"];
+    static KNOWN: Cache<PathBuf, bool> = Cache::new();
+
+    let has_extension = |path: &Path, known: &[&str]| {
+        known
+            .iter()
+            .any(|end| path.extension() == Some(end.as_ref()))
+    };
+    let is_read = |path: &&PathBuf| {
+        let has_variables = path
+            .file_name()
+            .is_some_and(|name| name.to_string_lossy().contains("env"));
+        is_script(path)
+            || is_yaml(path)
+            || has_variables
+            || has_extension(path, &CODE)
+            || has_extension(path, &MAYBE_DATA)
+    };
+    let can_do_it = |path: &&PathBuf| {
+        read_text(path).map_or(!has_extension(path, &MAYBE_DATA), |text| {
+            speaks_of_checkpoints(&text)
+        })
+    };
+
+    *KNOWN.get(root.to_owned(), || {
+        let project = ProjectFiles::below(root);
+        let paths: Vec<&PathBuf> = project.files.iter().filter(is_read).collect();
+        !project.is_complete || paths.len() > MOST_FILES || paths.iter().any(can_do_it)
+    })
+}
+
+fn speaks_of_checkpoints(text: &str) -> bool {
+    // Only whole lines count as comments here, because `--` also begins the flags of a command.
+    let is_comment = |line: &&str| ["#", "//", "-- "].iter().any(|sign| line.starts_with(sign));
+    let code: String = text
+        .lines()
+        .map(str::trim_start)
+        .filter(|line| !is_comment(line))
+        .collect();
+    let code = code.to_lowercase().replace('_', "");
+    code.contains("enablecheckpointing") || code.contains("checkpoint") && code.contains("interval")
+}

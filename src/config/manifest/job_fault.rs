@@ -1,0 +1,23 @@
+//! Why a job of the repository does not work on the cluster of a compose file.
+
+/// A comparison of the jobs with their cluster. It needs the files of the repository.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum JobCheck {
+    Output,
+    Kafka,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum JobFault {
+    /// The job writes files, and nothing turns checkpoints on.
+    UnfinishedFiles { job_file: String },
+    /// The job calls Kafka at `address`, and ends up in its own container.
+    UnreachedKafka {
+        job_file: String,
+        address: String,
+        /// Where Kafka sends its clients.
+        advertised: String,
+        /// An address of the same Kafka that containers can use.
+        working: Option<String>,
+    },
+}
