@@ -112,7 +112,7 @@ fn shows_options(service: &DescribedContainer, root: &Path) -> bool {
         && service.variables.config_directory.is_none()
 }
 
-/// True if any code or setting of a repository speaks of it, in whatever spelling, or cannot be read.
+/// True if a file of the repository mentions an interval for checkpoints or turns them on, or cannot be read.
 fn may_turn_checkpoints_on(root: &Path) -> bool {
     const MOST_FILES: usize = 1_000;
     const CODE: [&str; 9] = [
