@@ -299,7 +299,9 @@ fn a_template_without_an_end_is_left_out() {
 fn a_helmfile_for_other_charts_does_not_stop_the_rendering() {
     for (chart, expected) in [
         ("bitnami/kafka", true),
-        ("./ibis", false),
+        ("./ibis # see docs/kafka", false),
+        ("birds/ibis", false),
+        (".", false),
         ("'{{ .Values.chart }}'", false),
     ] {
         let helmfile = format!("releases:\n  - name: birds\n    chart: {chart}\n");

@@ -5,6 +5,7 @@ use super::containers::read_text;
 use super::files_around::is_yaml;
 use super::project_files::ProjectFiles;
 use crate::config::Source;
+use crate::config::helm::helmfile::Helmfile;
 use crate::config::helm::render::{ChartFiles, OUTER_CHART, OUTER_VALUES, UNKNOWN_VALUE};
 use crate::config::helm::template_lines::MOST_TEMPLATE_BYTES;
 use crate::config::manifest::{contains_any, file_name};
@@ -199,7 +200,7 @@ pub(super) fn read_other_values(chart: &Path, bounds: &Bounds) -> Option<Vec<Sou
     for path in &paths {
         let name = path.file_name()?.to_string_lossy();
         let is_helmfile = name.starts_with("helmfile") || path.parent()?.ends_with("helmfile.d");
-        if is_helmfile && !name.ends_with(".lock") && may_install(path, real_chart) {
+        if is_helmfile && !name.ends_with(".lock") && may_install(path, real_chart, bounds) {
             return None;
         }
 
@@ -221,26 +222,33 @@ pub(super) fn read_other_values(chart: &Path, bounds: &Bounds) -> Option<Vec<Sou
     Some(sources)
 }
 
-/// False if a helmfile shows all of its charts, and each has another name.
-fn may_install(helmfile: &Path, chart: &Path) -> bool {
-    /// These bring releases from other files.
-    const HIDING_TEXTS: [&str; 5] = ["bases:", "helmfiles:", "include ", "readFile", "template "];
+/// False if a helmfile only installs charts of repositories, under other names. A local chart can
+/// depend on any other one.
+fn may_install(helmfile: &Path, chart: &Path, bounds: &Bounds) -> bool {
+    /// These can bring further releases.
+    const HIDING_TEXTS: [&str; 4] = ["{{", "bases:", "dependencies:", "helmfiles:"];
 
-    let text = read_text(helmfile).unwrap_or_default();
-    let charts: Vec<&str> = text
-        .lines()
-        .filter_map(|line| Some(line.split_once("chart:")?.1.trim()))
-        .collect();
-    // The directories above a chart count, because it can be a subchart.
-    let may_be_meant = |written: &&str| {
-        let name = file_name(written.trim_matches(['"', '\'', '/']));
-        let is_literal = !name.is_empty()
-            && name
-                .chars()
-                .all(|c| c.is_alphanumeric() || "-_".contains(c));
-        !is_literal || name.contains("flink") || chart.iter().any(|level| level == name)
+    let text = read_text(helmfile).filter(|text| !contains_any(text, &HIDING_TEXTS));
+    let Some(content) = text.and_then(|text| Helmfile::read(&text)) else {
+        return true;
     };
-    charts.is_empty() || contains_any(&text, &HIDING_TEXTS) || charts.iter().any(may_be_meant)
+
+    // The chart can be a subchart.
+    let descriptions: String = chart
+        .ancestors()
+        .take(3)
+        .filter_map(|level| {
+            Some(
+                read_source(&level.join("Chart.yaml"), bounds)?
+                    .text
+                    .to_string(),
+            )
+        })
+        .collect();
+    content.releases().iter().any(|release| {
+        helmfile.with_file_name(release.chart).exists()
+            || descriptions.contains(file_name(release.chart))
+    })
 }
 
 fn read_source(path: &Path, bounds: &Bounds) -> Option<Source> {
