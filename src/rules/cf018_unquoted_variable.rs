@@ -42,12 +42,21 @@ All. Compared with Docker Compose.",
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let notes = subject.config.notes.iter();
     for note in notes.filter(|note| note.kind == NoteKind::RefusedByCompose) {
+        // The other variables of a list cannot stand beside a key.
+        let line = subject
+            .source
+            .slice(subject.source.line_at(note.span.start));
+        let help = if line.trim_start().starts_with('-') {
+            "write `- |`, and below it `FLINK_PROPERTIES=` and each option on an indented line; delete this entry if another one sets the variable"
+        } else {
+            "write `FLINK_PROPERTIES: |`, and one indented line for each option"
+        };
         findings
             .at(
                 Severity::Error,
                 note.span,
                 "`FLINK_PROPERTIES` is a map to YAML: Docker Compose refuses the file",
             )
-            .help("write `FLINK_PROPERTIES: |` without a `-` below `environment:`, and one indented line for each option");
+            .help(help);
     }
 }

@@ -76,8 +76,8 @@ fn missing_bucket(subject: &Subject<'_>, text: &str) -> Option<String> {
         .ok()
         .filter(|path| path.authority.is_none())?;
     let scheme = path.scheme.as_deref()?;
-    let needs_bucket =
-        ["gs", "oss", "s3", "s3a"].contains(&scheme) && !may_use_presto(subject, text);
+    let needs_bucket = (scheme.starts_with("s3") || ["gs", "oss"].contains(&scheme))
+        && !may_use_presto(subject, text);
     needs_bucket.then(|| format!("the bucket is missing; write `{scheme}://bucket/...`"))
 }
 

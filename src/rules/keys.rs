@@ -164,10 +164,18 @@ pub(super) fn shared_directory(subject: &Subject<'_>, name: &str) -> String {
     format!("{}/{name}", storage_text(subject, is_in_container(subject)))
 }
 
-/// True if Presto's plugin for S3 can serve this directory. Unlike the other plugins, it accepts `s3:///path`.
+/// True if Presto's plugin can serve a path on S3 without a bucket. The other plugins refuse it.
 pub(super) fn may_use_presto(subject: &Subject<'_>, directory: &str) -> bool {
-    directory.starts_with("s3p:")
-        || directory.starts_with("s3:") && subject.source.text.contains("presto")
+    let mut code = subject
+        .source
+        .text
+        .lines()
+        .filter_map(|line| line.split('#').next());
+    match directory.trim_end_matches('/').split_once(":/") {
+        Some(("s3p", _)) => true,
+        Some(("s3", _)) => code.any(|line| line.contains("presto")),
+        _ => false,
+    }
 }
 
 fn is_in_container(subject: &Subject<'_>) -> bool {

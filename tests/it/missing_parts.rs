@@ -484,6 +484,7 @@ fn only_presto_accepts_a_path_without_a_bucket() {
         ("s3", "hadoop", 1),
         ("s3", "presto", 0),
         ("s3a", "presto", 1),
+        ("s3", "hadoop # presto", 1),
         ("s3p", "hadoop", 0),
     ] {
         let options = format!(
