@@ -68,8 +68,8 @@ const RIGHT_FOR_ALL: [&str; 23] = [
 /// Rules about Kubernetes that are right for each Flink version, too.
 const ABOUT_KUBERNETES: [&str; 4] = ["KY013", "KY020", "MA016", "MA018"];
 
-/// Rules about Docker Compose and its volumes. The images have always run Flink as the user `flink`.
-const ABOUT_COMPOSE: [&str; 3] = ["CP010", "CP011", "MA020"];
+/// Rules about Docker and its volumes. The images have always run Flink as the user `flink`.
+const ABOUT_DOCKER: [&str; 4] = ["CP010", "CP011", "MA020", "MA027"];
 
 /// Important options that had their names long before Flink 1.12.
 const OLD_OPTIONS: [&str; 10] = [
@@ -106,7 +106,7 @@ pub(super) fn silence(subject: &Subject<'_>, diagnostics: &mut Vec<Diagnostic>) 
         diagnostics.retain(|finding| {
             finding.rule.starts_with("CF")
                 || RIGHT_FOR_ALL.contains(&finding.rule)
-                || ABOUT_COMPOSE.contains(&finding.rule)
+                || ABOUT_DOCKER.contains(&finding.rule)
                 || ABOUT_KUBERNETES.contains(&finding.rule) && is_in_manifest
                 || is_about_typo(finding)
                 || finding.rule == "XF009" && has_unresolved_address(subject)

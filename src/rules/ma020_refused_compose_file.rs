@@ -21,14 +21,14 @@ Compose files that start Flink:
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`.
 - A variable is written as for Spring or a shell, such as `${PORT:8081}`, or has a blank in front of its `=`.
-- `container_name` is set for a service with several containers, or for two services. It is a warning if only a script or a page
-  asks for several TaskManagers, with `--scale`.
+- `container_name` is set for a service with several containers, or for two services. If a script or a page asks for several
+  TaskManagers with `--scale`, the finding is a warning.
 - A process of Flink and another service publish the same port of the host. This is a warning: Compose starts the other services.
 - The directory in `build`, its Dockerfile, or a script or configuration that the Dockerfile copies does not exist. This is only
   checked in a Git repository, and only if Git does not ignore the file and no script or template creates it. A path
   that exists from the root of the repository is accepted, because `--project-directory` can make paths start there.
-- The Dockerfile copies a missing jar, or a missing file that Git ignores, and no other file says where it comes from. This is a
-  warning: the build works for those who have the file.
+- The Dockerfile copies another missing file, such as a jar or one that Git ignores, and nothing says where the file comes from.
+  This is a warning: the build works for those who have the file.
 - A Dockerfile has no `FROM`, has `|| true` in a `COPY`, or adds the user or group `flink` to Flink's image, which has both.
 - A Dockerfile calls pip in Flink's image, which has no Python, and no earlier command can have installed it.
 - A Dockerfile installs `pyflink` instead of `apache-flink`, also through a file with requirements. This is a warning if
@@ -79,7 +79,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 .clone_into(&mut help);
         }
         let severity = match refusal {
-            // People can start only some of the containers, or add a file. `flink run` brings a PyFlink of its own.
+            // People can start only some of the containers, or add a file.
+            // `flink run` brings a PyFlink of its own.
             Refusal::SharedPort { .. }
             | Refusal::ScaledName { .. }
             | Refusal::Image(ImageFault::OtherPyflink | ImageFault::UnexplainedCopy { .. }) => {
@@ -114,8 +115,6 @@ fn follows_disabled_key(subject: &Subject<'_>, key_start: usize) -> bool {
         && indent < key_start - line_start
 }
 
-const NAME_HELP: &str = "delete `container_name`: the containers get names of their own";
-
 fn message_and_help(refusal: &Refusal) -> (String, String) {
     match refusal {
         Refusal::UnknownKey { key, parent, help } => (
@@ -134,11 +133,11 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             format!(
                 "several containers would have the name {name}: Docker Compose refuses the file"
             ),
-            NAME_HELP.to_owned(),
+            "delete `container_name`: the containers get names of their own".to_owned(),
         ),
         Refusal::ScaledName { script } => (
             format!("{script} scales this service, but only one container can have this name: no further TaskManager starts"),
-            NAME_HELP.to_owned(),
+            "delete `container_name`, the options that use this name, and the service's fixed ports on the host".to_owned(),
         ),
         Refusal::BlankBehindName => (
             "a blank stands in front of the `=`: Docker Compose 5 refuses the file"

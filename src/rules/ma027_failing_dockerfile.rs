@@ -1,4 +1,4 @@
-//! MA027: a Dockerfile that is based on Flink's image cannot be built as it is written.
+//! MA027: a Dockerfile for Flink cannot be built as it is written.
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{FaultKind, ImageFault, ImageVersion};
@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     id: "MA027",
     name: "failing-dockerfile",
     severity: Severity::Warning,
-    summary: "A step of a Dockerfile that is based on Flink's image fails",
+    summary: "A step of a Dockerfile for Flink fails",
     explain: "\
 ## What it checks
 The last stage of each Dockerfile that you name, or that `--recursive` finds:
@@ -20,6 +20,8 @@ The last stage of each Dockerfile that you name, or that `--recursive` finds:
   `externally-managed-environment`.
 - The tag of Flink's image does not exist, the Dockerfile adds the user `flink` again, calls pip without installing it, or has
   `|| true` in a `COPY`. If a compose file builds the Dockerfile, MA020 reports these mistakes there.
+- With any base, it downloads a replaced release of Flink from `dlcdn.apache.org`, `downloads.apache.org` or a mirror. Apache moves
+  such releases to its archive (see pull request 170 of apache/flink-docker). fctl does not ask the server.
 
 The rule does not check a Dockerfile with `{{`, or with an `ARG` that has no default. A search also leaves out names such as
 `Dockerfile.old`, and each Dockerfile with `ARG` if the project gives any build an argument.
@@ -48,6 +50,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             FaultKind::UnpublishedConnector { jar } => (
                 format!("Maven Central has no {jar}: the download fails"),
                 "use a version of the form CONNECTOR-FLINK, such as 3.2.0-1.19; https://flink.apache.org/downloads/ lists them".to_owned(),
+            ),
+            FaultKind::ArchivedRelease { release, .. } => (
+                format!("Flink {release} has been replaced, and Apache removes such releases from its mirrors: the download then fails"),
+                format!("download the same file from https://archive.apache.org/dist/flink/flink-{release}/"),
             ),
             FaultKind::AptWithoutRoot { base } => (
                 format!(
@@ -97,7 +103,7 @@ pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (Stri
         ),
         ImageFault::MissingDockerfile { path } => (
             format!("{path} does not exist: {program} cannot build the image"),
-            "correct `dockerfile`, whose path begins in the directory `context`".to_owned(),
+            "add the Dockerfile, or correct `build`: the path in `dockerfile` begins in the directory `context`".to_owned(),
         ),
         ImageFault::MissingCopy { source } => (
             format!(
@@ -108,7 +114,7 @@ pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (Stri
         ),
         ImageFault::UnexplainedCopy { source } => (
             format!("the Dockerfile copies {source}, which is not in the repository: {program} cannot build the image from a clone"),
-            "commit the file unless it has secrets, download it in the Dockerfile, or say in the README how to get it".to_owned(),
+            "correct the path, commit the file unless it has secrets, or name it in the README with the way to get it".to_owned(),
         ),
         ImageFault::ShellInCopy => (
             format!("a `COPY` in the Dockerfile has `||`, which Docker takes for a file: {program} cannot build the image"),

@@ -222,6 +222,11 @@ fn a_dockerfile_can_be_named() {
             3,
             "not based on an image of the Flink project",
         ),
+        (
+            "FROM debian\nADD https://archive.apache.org/dist/flink/flink-1.18.0/flink-1.18.0-bin-scala_2.12.tgz /\n",
+            0,
+            "Flink 1.18",
+        ),
         ("ARG TAG\nFROM flink:$TAG\n", 3, "has no default"),
     ] {
         let directory = repository(&[("Dockerfile", text)]);
@@ -259,5 +264,41 @@ fn root_stays_root_from_flink_2_2_on() {
             let found = in_compose(rule, &compose, &[("Dockerfile", dockerfile)]);
             assert_eq!(!found.is_empty(), is_flink, "{compose}{dockerfile}");
         }
+    }
+}
+
+#[test]
+fn mirrors_do_not_keep_replaced_releases() {
+    let wget = |server, release| {
+        format!("wget https://{server}/flink/flink-{release}/flink-{release}-bin-scala_2.12.tgz")
+    };
+    let check =
+        |command: &str| findings(&[("Dockerfile", &format!("FROM debian\nRUN {command}\n"))]);
+
+    for command in [
+        wget("dlcdn.apache.org", "1.20.0"),
+        wget("mirror.example/apache", "1.9.3"),
+    ] {
+        assert_eq!(check(&command), ["Dockerfile:2:18 MA027"], "{command}");
+    }
+    let other_download = "wget https://dlcdn.apache.org/maven/KEYS\nRUN ".to_owned();
+    assert_eq!(
+        check(&(other_download + &wget("dlcdn.apache.org", "1.20.0"))),
+        ["Dockerfile:3:18 MA027"]
+    );
+
+    for command in [
+        wget("dlcdn.apache.org", "1.20.99"),
+        wget("archive.apache.org/dist", "1.9.3"),
+        wget("mirror.local/apache", "1.9.3"),
+        wget("192.0.2.7/apache-mirror", "1.9.3"),
+        wget("dlcdn.apache.org", "1.9.3")
+            + " || ("
+            + &wget("archive.apache.org/dist", "1.9.3")
+            + ")",
+        wget("nexus.example/apache-mirror", "1.9.3"),
+        wget("dlcdn.apache.org", "1.9.3") + " || " + &wget("archive.apache.org/dist", "1.9.3"),
+    ] {
+        assert!(check(&command).is_empty(), "{command}");
     }
 }

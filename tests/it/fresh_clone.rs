@@ -9,10 +9,11 @@ const WARNING: [&str; 1] = ["warning"];
 fn a_named_task_manager_cannot_be_scaled() {
     let unnamed = with_options("", "");
     let named = format!("{unnamed}    container_name: wren\n");
-    let check = |compose, page| in_compose("MA020", compose, &[("README.md", page)]);
+    let check = |compose: &str, page| in_compose("MA020", compose, &[("README.md", page)]);
 
     for page in [
         "docker compose up -d --scale taskmanager=2",
+        "docker compose up --scale taskmanager=2 && docker compose logs -f taskmanager",
         "Run `docker-compose scale taskmanager=3`.",
         "docker compose -f ./compose.yaml up \\\r\n  --scale=taskmanager=2",
     ] {
@@ -29,6 +30,16 @@ fn a_named_task_manager_cannot_be_scaled() {
     ] {
         assert_eq!(check(&named, page), NONE, "{page}");
     }
+
+    let page = (
+        "README.md",
+        "cd large; docker compose up --scale taskmanager=2",
+    );
+    assert_eq!(
+        in_compose("MA020", &named, &[page, ("large/compose.yaml", &unnamed)]),
+        NONE
+    );
+    assert_eq!(check(&format!("{named}    scale: 2\n"), page.1), ["error"]);
 }
 
 #[test]
@@ -62,6 +73,8 @@ fn a_file_outside_of_git_needs_an_origin() {
         ),
         ("jobs/wren.sql", ("wren.sql.example", "")),
         ("lib/wren.jar", ("README.md", "Download the jars first.")),
+        ("lib/wren.jar", ("pom.xml", "")),
+        ("lib/wren.jar", ("README.md", "Ask the vendor for wren.")),
         ("target/wren.jar", ("README.md", "")),
     ] {
         assert_eq!(check(source, other), NONE, "{source} {other:?}");

@@ -16,7 +16,7 @@ use super::missing_paths::{is_missing_context, is_missing_file};
 use super::readers::{ServiceFile, find_built_service, find_service};
 use super::replaced_script::{add_replaced_scripts, dockerfile_program};
 use super::s3_server::missing_s3_option;
-use super::scaled_service::scaled_name;
+use super::scaled_service::scaling_fault;
 use super::service_directories::unwritable_directories;
 use super::submitted_jobs::submission_fault;
 use crate::config::NoteKind;
@@ -162,7 +162,7 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
         FaultKind::PendingJobCheck(check) => {
             fault.kind = FaultKind::Job(find_job_fault(file, *check)?);
         }
-        FaultKind::UncheckedScale { service } => fault.kind = scaled_name(file, service)?,
+        FaultKind::UncheckedScale { service } => fault.kind = scaling_fault(file, service)?,
         FaultKind::UncheckedJars => *fault = missing_jar(file, fault.place)?,
         _ => {}
     }

@@ -218,13 +218,6 @@ pub(super) fn is_used_alone(path: &Path, bounds: &Bounds) -> bool {
         && !may_be_merged(path, bounds)
 }
 
-/// True if the scripts and pages around a compose file can be about another one.
-pub(super) fn has_other_cluster_around(compose_file: &Path, bounds: &Bounds) -> bool {
-    let is_other = |path: &Path| path != compose_file && is_yaml(path);
-    let has_cluster = |text: &str| text.contains("services:") && text.contains("jobmanager");
-    any_file_around(compose_file, bounds, is_other, has_cluster)
-}
-
 /// True if the line has a name, and not only a longer one.
 pub(super) fn has_word(line: &str, name: &str) -> bool {
     let mut words = line.split(|c: char| !c.is_ascii_alphanumeric() && !"-.".contains(c));

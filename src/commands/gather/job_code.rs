@@ -5,7 +5,7 @@ use super::cache::Cache;
 use super::containers::read_text;
 use super::file_text::LoadedConfigs;
 use super::files_around::{is_script, is_yaml};
-use super::job_version::named_version;
+use super::job_version::{dependency_version, named_version};
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::dockerfile;
 use crate::config::manifest::{FaultKind, contains_any, file_name, path_of_file_uri};
@@ -299,7 +299,7 @@ fn module_name(job: &Path) -> Option<&str> {
     sources.ancestors().nth(2)?.file_name()?.to_str()
 }
 
-fn is_build_file(path: &Path) -> bool {
+pub(super) fn is_build_file(path: &Path) -> bool {
     let names = ["build.gradle", "build.gradle.kts", "build.sbt", "pom.xml"];
     names.iter().any(|name| path.ends_with(name))
 }
@@ -308,9 +308,11 @@ fn is_build_file(path: &Path) -> bool {
 fn built_for(job: &Path, project: &ProjectFiles) -> Option<NamedVersion> {
     let is_above = |file: &&PathBuf| file.parent().is_some_and(|parent| job.starts_with(parent));
     let build_files = project.files.iter().filter(|file| is_build_file(file));
-    let versions = build_files
-        .filter(is_above)
-        .filter_map(|file| Some((file.components().count(), named_version(&read_text(file)?)?)));
+    let versions = build_files.filter(is_above).filter_map(|file| {
+        let text = read_text(file)?;
+        let version = named_version(&text).or_else(|| dependency_version(&text))?;
+        Some((file.components().count(), version))
+    });
     versions.max().map(|(_, version)| version)
 }
 

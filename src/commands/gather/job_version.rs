@@ -55,11 +55,45 @@ pub(super) fn named_version(text: &str) -> Option<NamedVersion> {
     let mut rests = BEGINNINGS
         .iter()
         .flat_map(|beginning| text.split(beginning).skip(1));
-    rests.find_map(|rest| {
-        let rest = rest.trim_start_matches([' ', '=', '"', '\'']);
-        NamedVersion::read(
-            rest.split(|c: char| !c.is_ascii_digit() && c != '.')
-                .next()?,
-        )
-    })
+    rests.find_map(leading_version)
+}
+
+/// The version of the first dependency on Flink's streaming API in a `pom.xml`.
+pub(super) fn dependency_version(pom: &str) -> Option<NamedVersion> {
+    // A project can have a name such as `flink-streaming-jobs`, too.
+    let is_of_flink = |rest: &&str| {
+        ["java<", "java_", "scala_"]
+            .iter()
+            .any(|end| rest.starts_with(end))
+    };
+
+    let pom = without_comments(pom);
+    let rest = pom
+        .split("<artifactId>flink-streaming-")
+        .find(is_of_flink)?;
+    let (dependency, _) = rest.split_once("</dependency>")?;
+    leading_version(dependency.split_once("<version>")?.1)
+}
+
+/// 1.17 for ` = "1.17.1"`, whatever follows.
+fn leading_version(text: &str) -> Option<NamedVersion> {
+    let text = text.trim_start_matches([' ', '=', '"', '\'']);
+    let mut numbers = text.split(|c: char| !c.is_ascii_digit() && c != '.');
+    NamedVersion::read(numbers.next()?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::dependency_version;
+
+    #[test]
+    fn a_dependency_names_the_version() {
+        let version_of = |name| {
+            let pom =
+                format!("<artifactId>{name}</artifactId>\n<version>1.17.1</version></dependency>");
+            dependency_version(&pom).map(|version| version.to_string())
+        };
+        assert_eq!(version_of("flink-streaming-java").as_deref(), Some("1.17"));
+        assert_eq!(version_of("flink-streaming-jobs"), None);
+    }
 }

@@ -2,6 +2,7 @@
 
 use super::account_permissions::{ProjectScope, scope_of};
 use super::assessed::LoadOptions;
+use super::built_service::image_version;
 use super::cache::Cache;
 use super::containers::{read_text, services_of};
 use super::directory_names::is_old_copy;
@@ -67,7 +68,7 @@ pub(super) fn load(
             return Ok(Vec::new());
         }
     }
-    let manifest = Manifest::of_dockerfile(faults, &content, ImageVersion::of(&image.base));
+    let manifest = Manifest::of_dockerfile(faults, &content, image_version(&image));
     let source = Source::new(text.name.as_str(), content);
     Ok(embedded::assess(
         &source, manifest, text.file, args, options,
@@ -139,6 +140,7 @@ fn faults_for_search(
 
     faults.retain(|fault| match fault.kind {
         FaultKind::UnpublishedConnector { .. }
+        | FaultKind::ArchivedRelease { .. }
         | FaultKind::AptWithoutRoot { .. }
         | FaultKind::ManagedPython { .. } => true,
         _ if builds.of_services.contains(&path) => false,

@@ -2,7 +2,7 @@
 
 use super::cache::Cache;
 use super::containers::{DescribedContainer, file_at, read_text};
-use super::files_around::{any_file_around, files_around, has_other_cluster_around, is_script};
+use super::files_around::{any_file_around, files_around, is_script, is_yaml};
 use super::missing_paths::{has_files, is_missing_file};
 use super::readers::find_service;
 use super::service_directories::volume_at;
@@ -80,7 +80,9 @@ fn started_script(container: &DescribedContainer, bounds: &Bounds) -> Option<(Pa
 /// The scripts and pages around a compose file, each with its first lines that have `exec`. Empty if they can
 /// be about another compose file.
 fn exec_lines(compose_file: &Path, bounds: &Bounds) -> Vec<(PathBuf, String)> {
-    if has_other_cluster_around(compose_file, bounds) {
+    let is_other = |path: &Path| path != compose_file && is_yaml(path);
+    let has_cluster = |text: &str| text.contains("services:") && text.contains("jobmanager");
+    if any_file_around(compose_file, bounds, is_other, has_cluster) {
         return Vec::new();
     }
 

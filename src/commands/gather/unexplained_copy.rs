@@ -3,7 +3,8 @@
 use super::cache::Cache;
 use super::containers::{DescribedContainer, read_text};
 use super::copy_source::{is_plain_source, is_written_file};
-use super::files_around::is_template_of;
+use super::files_around::{is_template_of, is_yaml};
+use super::job_code::is_build_file;
 use super::missing_jars::may_fetch_jars;
 use super::missing_paths::exists_from_root;
 use super::project_files::{ProjectFiles, root_above};
@@ -16,66 +17,105 @@ use std::path::{Path, PathBuf};
 const MOST_FILES: usize = 1_000;
 const MOST_BYTES: usize = 10_000_000;
 
-/// Reports the first missing source of a `COPY`, if nothing says where it comes from. `file` is the compose file.
+/// Each check searches the text of the repository, so further missing files are not checked.
+const MOST_SOURCES: usize = 5;
+
+/// Reports the first missing source of a `COPY`, if nothing says where it comes from. `file` is the
+/// compose file.
 pub(super) fn unexplained_copy(
     file: &ConfigFile,
     container: &DescribedContainer,
 ) -> Option<ImageFault> {
-    static KNOWN: Cache<PathBuf, bool> = Cache::new();
+    static KNOWN: Cache<PathBuf, Option<FileOrigins>> = Cache::new();
 
     let root = root_above(container.path.parent()?, &file.bounds)?;
     let dockerfile = read_text(container.dockerfile.as_deref()?)?;
-    let copies = container.built_image.as_ref()?.copies.iter();
-    let (source, path) = copies.map(|copy| &copy.source).find_map(|source| {
-        let path = container.path_of_copy(source)?;
-        let is_missing = (is_written_file(source) || source.ends_with(".jar"))
+    let is_missing = |source: &&String| {
+        let path = container.path_of_copy(source);
+        (is_written_file(source) || source.ends_with(".jar"))
             && is_plain_source(source)
+            && path.is_some_and(|path| path.starts_with(root) && path.symlink_metadata().is_err())
             && dockerfile.contains(&format!(" {source} "))
-            && path.starts_with(root)
-            && path.symlink_metadata().is_err()
-            && !exists_from_root(&container.path, source);
-        is_missing.then_some((source, path))
-    })?;
+            && !exists_from_root(&container.path, source)
+    };
+    let is_explained = |source: &str| {
+        let origins = KNOWN.get(root.to_owned(), || FileOrigins::read(root));
+        Option::as_ref(&origins).is_none_or(|origins| origins.explain(file_name(source)))
+            || source.ends_with(".jar") && may_fetch_jars(file)
+    };
 
-    let is_explained = source.ends_with(".jar") && may_fetch_jars(file)
-        || *KNOWN.get(path, || {
-            may_explain(root, file_name(source), &container.path)
-        });
-    (!is_explained).then(|| ImageFault::UnexplainedCopy {
-        source: source.clone(),
+    let sources = container
+        .built_image
+        .as_ref()?
+        .copies
+        .iter()
+        .map(|copy| &copy.source);
+    let mut missing = sources.filter(is_missing).take(MOST_SOURCES);
+    let source = missing.find(|source| !is_explained(source))?.clone();
+    Some(ImageFault::UnexplainedCopy { source })
+}
+
+/// What a repository says about files that it does not contain.
+struct FileOrigins {
+    file_names: Vec<String>,
+    /// All lines that can say where a file comes from.
+    text: String,
+    builds_jars: bool,
+}
+
+impl FileOrigins {
+    /// `None` if the repository is too large, or can get files whose names it does not show.
+    fn read(root: &Path) -> Option<Self> {
+        let project = ProjectFiles::below(root);
+        if !project.is_complete
+            || project.files.len() > MOST_FILES
+            || root.join(".gitmodules").exists()
+        {
+            return None;
+        }
+
+        let (mut file_names, mut text) = (Vec::new(), String::new());
+        let mut room = MOST_BYTES;
+        for path in &project.files {
+            let name = path.file_name()?.to_string_lossy().into_owned();
+            let content = read_text(path).unwrap_or_default();
+            room = room.checked_sub(content.len())?;
+            text.extend(origin_lines(&name, &content).flat_map(|line| [line, "\n"]));
+            file_names.push(name);
+        }
+
+        let builds_jars = project.files.iter().any(|path| is_build_file(path));
+        (!text.lines().any(copies_unnamed_files)).then_some(Self {
+            file_names,
+            text,
+            builds_jars,
+        })
+    }
+
+    /// True if the repository names the file, has a template of it, or can build it.
+    fn explain(&self, name: &str) -> bool {
+        let may_be_built =
+            self.builds_jars && name.ends_with(".jar") && !name.contains("connector");
+        may_be_built
+            || self.text.contains(name.trim_end_matches(".jar"))
+            || self
+                .file_names
+                .iter()
+                .any(|other| is_template_of(other, name))
+    }
+}
+
+/// Leaves out the lines that only use or ignore a file.
+fn origin_lines<'a>(name: &str, content: &'a str) -> impl Iterator<Item = &'a str> + use<'a> {
+    let has_only_uses = is_dockerfile_name(name) || name.ends_with("ignore");
+    let is_compose_file = is_yaml(Path::new(name)) && name.contains("compose");
+    content.lines().filter(move |line| {
+        let may_write = !is_compose_file || contains_any(line, &[" -o ", ">", "cp ", "mv "]);
+        line.trim_start().starts_with('#') || !has_only_uses && may_write
     })
 }
 
-/// True if the repository has a template of the file, names it, or can copy it without its name.
-fn may_explain(root: &Path, name: &str, compose_file: &Path) -> bool {
-    const COPYING_TEXTS: [&str; 7] = [
-        "cp -R", "cp -a", "cp -r", "rsync ", "tar -x", "tar x", "unzip ",
-    ];
-
-    let project = ProjectFiles::below(root);
-    if !project.is_complete || project.files.len() > MOST_FILES || root.join(".gitmodules").exists()
-    {
-        return true;
-    }
-
-    let pattern = format!("*.{}", name.rsplit('.').next().unwrap_or(name));
-    let mut read_bytes = 0;
-    project.files.iter().any(|path| {
-        let other = path.file_name().unwrap_or_default().to_string_lossy();
-        // These files only use it.
-        if path == compose_file
-            || is_dockerfile_name(&other)
-            || other.starts_with(".git")
-            || other == ".dockerignore"
-        {
-            return false;
-        }
-
-        let text = read_text(path).unwrap_or_default();
-        read_bytes += text.len();
-        read_bytes > MOST_BYTES
-            || is_template_of(&other, name)
-            || contains_any(&text, &[name, &pattern])
-            || contains_any(&text, &COPYING_TEXTS)
-    })
+fn copies_unnamed_files(line: &str) -> bool {
+    contains_any(line, &["rsync ", "tar -x", "tar x", "unzip "])
+        || line.contains("cp ") && contains_any(line, &["$", "*", " -R", " -a", " -r"])
 }

@@ -36,7 +36,7 @@ pub(super) struct ServiceNetworks {
     /// `container_name` and the aliases of the service.
     pub(super) other_names: Vec<String>,
     /// The place of `container_name`.
-    pub(super) fixed_name: Option<Span>,
+    pub(super) name_place: Option<Span>,
     /// The entries of `links`: `jobmanager:leader`.
     pub(super) links: Vec<String>,
     /// True if the service resolves names as the host does.
@@ -150,7 +150,7 @@ impl ComposeFile {
         let is_on_host = service.get("network_mode").and_then(Part::text) == Some("host");
         ServiceNetworks {
             other_names: other_names.filter_map(text_of).collect(),
-            fixed_name: service.get("container_name").map(Part::span),
+            name_place: service.get("container_name").map(Part::span),
             links: list(service, "links").filter_map(text_of).collect(),
             has_names_of_host: is_on_host
                 && other_ways[1..].iter().all(|key| service.get(key).is_none()),

@@ -44,7 +44,8 @@ pub enum FaultKind {
     /// A service has an image of Flink. `resolve_service_fault` replaces this by a jar that the cluster
     /// lacks, if there is one.
     UncheckedJars,
-    /// A TaskManager has `container_name`. `resolve_service_fault` replaces this by a refusal, if a script scales it.
+    /// A TaskManager has `container_name`. `resolve_service_fault` replaces this by a refusal, if a
+    /// script scales the service.
     UncheckedScale { service: String },
     /// A compose file starts one cluster. `resolve_service_fault` replaces this by `Job`, if the check fails.
     PendingJobCheck(JobCheck),
@@ -105,6 +106,8 @@ pub enum FaultKind {
     ThinConnector { jar: String },
     /// A Dockerfile downloads a connector with the version of a Flink that no longer published it.
     UnpublishedConnector { jar: String },
+    /// A Dockerfile downloads a replaced release of Flink from the mirror `host`.
+    ArchivedRelease { release: String, host: String },
     /// A Dockerfile that no compose file uses cannot be built.
     FailingBuild(ImageFault),
     /// A service runs a client of Flink that has no address. `service` is the JobManager.
@@ -366,7 +369,7 @@ pub enum ImageFault {
     NoBase { path: String },
     /// The Dockerfile copies a file that its context does not have.
     MissingCopy { source: String },
-    /// The Dockerfile copies a file that people often keep out of Git, and nothing says where it comes from.
+    /// The Dockerfile copies a missing file, and nothing says where it comes from.
     UnexplainedCopy { source: String },
     /// A `COPY` in the Dockerfile ends with `|| true` or similar words for a shell.
     ShellInCopy,

@@ -244,10 +244,15 @@ fn unchecked_service(container: &FlinkContainer) -> Option<ContainerFault> {
 /// A TaskManager with `container_name`. The caller reads the scripts around the compose file.
 fn unchecked_scale(configured: &ConfiguredContainer<'_>) -> Option<ContainerFault> {
     let container = configured.container;
+    // With replicas, Docker Compose refuses the file anyway.
+    let is_single = container
+        .process
+        .as_ref()
+        .is_none_or(|process| process.replica_count() <= 1);
     let place = container
         .networks
-        .fixed_name
-        .filter(|_| configured.is_task_manager())?;
+        .name_place
+        .filter(|_| configured.is_task_manager() && is_single)?;
     let service = container.name.clone();
     Some(ContainerFault::new(
         FaultKind::UncheckedScale { service },

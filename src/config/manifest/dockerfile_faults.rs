@@ -1,9 +1,11 @@
 //! Finds the mistakes that a Dockerfile shows by itself, each with its line.
 
+use super::archived_release::{archived_release, flink_downloads};
 use super::build_failure::{build_failures, official_version};
 use super::called_script::file_name;
 use super::container_fault::{ContainerFault, FaultKind, ImageFault};
 use super::container_user::ContainerUser;
+use super::downloads::download_words;
 use super::failing_installation::{apt_command, apt_without_root, is_pip_install, managed_python};
 use super::image::minor_release;
 use super::template::contains_any;
@@ -24,20 +26,30 @@ const MOVED_CONNECTORS: [(&str, (u32, u32)); 9] = [
     ("rabbitmq", (1, 16)),
 ];
 
-/// `image` is what the Dockerfile with this text builds. `None` unless its base is an image of the Flink project.
+/// `image` is what the Dockerfile with this text builds. If its base is no image of the Flink
+/// project, only the download of Flink is checked. `None` if there is no such download either.
 pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Option<Vec<ContainerFault>> {
-    let base = official_version(&image.base)?;
+    let with_place =
+        |kind: FaultKind| Some(ContainerFault::new(kind.clone(), place_of(text, &kind)?));
+    let Some(base) = official_version(&image.base) else {
+        flink_downloads(image).next()?;
+        return Some(
+            archived_release(image)
+                .and_then(with_place)
+                .into_iter()
+                .collect(),
+        );
+    };
     // pip also sees `ARG PIP_BREAK_SYSTEM_PACKAGES=1`, which is not among the steps of the image.
     let allows_pip = text.contains("PIP_BREAK");
 
     let kinds = build_failures(image)
         .into_iter()
+        .chain(archived_release(image))
         .chain(unpublished_connectors(image))
         .chain(apt_without_root(image, &base))
         .chain(managed_python(image, &base).filter(|_| !allows_pip));
-    let faults =
-        kinds.filter_map(|kind| Some(ContainerFault::new(kind.clone(), place_of(text, &kind)?)));
-    Some(faults.collect())
+    Some(kinds.filter_map(with_place).collect())
 }
 
 /// Reports downloads from Maven Central such as `flink-connector-kafka-1.20.1.jar`.
@@ -47,22 +59,7 @@ fn unpublished_connectors(image: &BuiltImage) -> Vec<FaultKind> {
         "repo.maven.apache.org/maven2/org/apache/flink/",
     ];
 
-    // `echo` downloads nothing, and a command behind `then` or `else` may never run.
-    let is_skipped = |step: &str| {
-        ["echo ", "else ", "then "]
-            .iter()
-            .any(|word| step.starts_with(word))
-    };
-    let downloads = image
-        .steps
-        .iter()
-        .filter(|step| contains_any(step, &["curl ", "wget "]) && !is_skipped(step));
-    let words = downloads.flat_map(|step| {
-        step.split([' ', '\t', '"', '\''])
-            .take_while(|word| !word.starts_with('#'))
-    });
-    let urls = words.chain(image.copies.iter().map(|copy| copy.source.as_str()));
-    let jars = urls
+    let jars = download_words(image)
         .filter(|url| contains_any(url, &CENTRAL))
         .map(file_name);
     let jars: Vec<&str> = jars.filter(|name| name.ends_with(".jar")).collect();
@@ -97,6 +94,7 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
         | FaultKind::OldConnector { jar, .. }
         | FaultKind::ThinConnector { jar }
         | FaultKind::UnpublishedConnector { jar } => artifact_of(jar),
+        FaultKind::ArchivedRelease { host, .. } => host,
         FaultKind::FailingBuild(ImageFault::ExistingUser { program }) => program,
         FaultKind::FailingBuild(ImageFault::MissingPip) => "pip",
         FaultKind::FailingBuild(ImageFault::ShellInCopy) => "||",
@@ -117,7 +115,8 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
     }
 
     let start = commands.find_map(|(place, line)| {
-        let is_other_command = line.contains("mkdir") && !line.contains(".jar")
+        let is_other_command = line.contains("mkdir") && !contains_any(line, &[".jar", ".tgz"])
+            || matches!(fault, FaultKind::ArchivedRelease { .. }) && !line.contains("flink")
             || word == "pip" && !contains_any(line, &["pip ", "pip3 "])
             || word == "||" && !line.contains("COPY");
         Some(place.start + line.find(word).filter(|_| !is_other_command)?)

@@ -6,6 +6,7 @@
 mod allowed_words;
 mod alternatives;
 mod applied_spec;
+mod archived_release;
 mod arguments;
 mod build_failure;
 mod called_script;
@@ -32,6 +33,7 @@ mod context;
 mod derived_image;
 mod dockerfile_faults;
 mod document_search;
+mod downloads;
 mod embedded_config;
 mod empty_lib;
 mod entry_point_options;

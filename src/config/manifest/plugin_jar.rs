@@ -157,6 +157,12 @@ pub(super) fn exceeded_release(release: &str) -> Option<&'static str> {
     (patch(release) > patch(last)).then_some(last)
 }
 
+/// True for `1.18.0`, because `1.18.1` exists.
+pub(super) fn has_later_patch(release: &str) -> bool {
+    let mut known = PATCH_RELEASES.into_iter();
+    known.any(|last| minor_version(last) == minor_version(release) && patch(release) < patch(last))
+}
+
 /// A jar of Flink 1, which the latest image does not have.
 fn find_outdated(jar: &str) -> Option<AbsentJar> {
     let release = split_version(jar).1?;
