@@ -186,7 +186,7 @@ fn check_loopback(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     );
     findings
         .value(Severity::Warning, entry, message)
-        .help("use the name of the store's service as the host, such as minio");
+        .help("use the name of the store's service as the host, such as minio; for a store elsewhere, use an address that the container can reach");
 }
 
 /// `localhost` for `http://localhost:9000/`.

@@ -246,3 +246,34 @@ fn an_old_heap_size_is_not_enough_as_a_limit() {
         + &with_config_map("taskmanager", "flink:1.10.1", fields);
     assert!(first_help("MA016", "wren.yaml", &manifest).contains("well above 4096 MiB"));
 }
+
+#[test]
+fn a_misplaced_file_must_be_fit_for_the_right_place() {
+    let sizes = "jobmanager.memory.process.size: 2g\ntaskmanager.memory.process.size: 2g\n";
+    for (tag, file, advised) in [
+        (
+            "1.20.1-java11",
+            sizes,
+            "mount it at `/opt/flink/conf/flink-conf.yaml`",
+        ),
+        (
+            "1.20.1-java11",
+            "parallelism.default: 2\n",
+            "lacks a memory size",
+        ),
+        ("1.20.1-java17", sizes, "--add-opens"),
+        (
+            "2.0.0-java11",
+            sizes,
+            "write its options into a `config.yaml`",
+        ),
+    ] {
+        let compose = format!(
+            "services:\n  wren:\n    image: flink:{tag}\n    command: jobmanager\n    \
+             volumes: ['./flink-conf.yaml:/etc/flink/flink-conf.yaml']\n"
+        );
+        let directory = repository(&[GIT, ("compose.yaml", &compose), ("flink-conf.yaml", file)]);
+        let report = validate(directory.path(), &["--select", "CF013", "-r", "."]).stdout;
+        assert!(report.contains(advised), "{report}");
+    }
+}

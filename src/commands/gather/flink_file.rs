@@ -35,7 +35,7 @@ pub(super) fn read(
     let file_name = file_name(&text, args, options, &readers)?;
     let known_version = find_version(&text, file_name, args, options, &readers);
     let mut choice = choose(&text, file_name, known_version)?;
-    readers.correct_role(&mut choice);
+    readers.correct_role(&mut choice, text.bytes);
     text.check_is_text(choice.reader)?;
 
     let decoded = decode::decode(text.bytes, choice.reader);

@@ -42,6 +42,7 @@ mod locate;
 mod login;
 mod missing_jars;
 mod missing_paths;
+mod mount_advice;
 mod neighbours;
 mod one_sided_file;
 mod operator_files;

@@ -5,6 +5,7 @@ use super::containers::{
 };
 use super::embedded_version::{LATEST_IMAGE, NAME_A_VERSION};
 use super::files_around::may_be_merged;
+use super::mount_advice::how_to_use_text;
 use super::one_sided_file::one_sided_option;
 use super::s3_server::missing_s3_option;
 use super::service_directories::{unshared_directory, unwritable_directories};
@@ -241,14 +242,14 @@ impl FileReaders {
         (is_one_cluster && is_announced).then(|| ContainerFault::new(kind, entry.value_span))
     }
 
-    /// Corrects whether Flink reads the file.
-    pub(super) fn correct_role(&self, choice: &mut Choice) {
+    /// Corrects whether Flink reads the file with these bytes.
+    pub(super) fn correct_role(&self, choice: &mut Choice, bytes: &[u8]) {
         if let (Some(reader), FileRole::Ignored { fatal: true, .. }) =
             (self.readers.first(), &choice.role)
         {
             choice.role = reader.unread_name(choice);
         } else if let (Some(reader), []) = (self.misplaced.first(), &self.readers[..]) {
-            choice.role = reader.unread_place(choice.version);
+            choice.role = reader.unread_place(choice, bytes);
         } else if let Some(reader) = self.latest_image()
             && choice.how == FactSource::Assumed
             && choice.reader == Reader::Legacy
@@ -473,19 +474,17 @@ impl FileReader {
     }
 
     /// The container has the file at a place where Flink does not look.
-    fn unread_place(&self, version: Version) -> FileRole {
-        let name = if version < Version::V2_0 {
-            self.file.path.rsplit('/').next().unwrap_or("")
-        } else {
-            "config.yaml"
-        };
+    fn unread_place(&self, choice: &Choice, bytes: &[u8]) -> FileRole {
+        let name = self.file.path.rsplit('/').next().unwrap_or("");
+        let config = config::read(&decode::decode(bytes, choice.reader), choice.reader);
+        let how_to_use = how_to_use_text(&self.container, name, &config, choice.version);
         FileRole::Misplaced {
             reason: format!(
                 "{} at `{}`, where Flink does not look",
                 self.given_text(),
                 self.file.path
             ),
-            help: format!("mount it at `/opt/flink/conf/{name}`"),
+            help: format!("{how_to_use}; do not give it to the container at the old path"),
         }
     }
 }

@@ -1,19 +1,17 @@
 //! Plain configuration files that no container gets, although a compose file around them starts Flink.
 
-use super::containers::{
-    DescribedContainer, ImageOrigin, Levels, MEANT_NAMES, around, config_names, read_text,
-};
+use super::containers::{DescribedContainer, ImageOrigin, Levels, MEANT_NAMES, around, read_text};
 use super::job_code::JobCode;
+use super::mount_advice::how_to_use_text;
 use super::readers::ServiceFile;
 use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker, ImageVersion, contains_any};
 use crate::config::masters::is_loopback;
 use crate::config::{Config, Entry};
 use crate::flink::catalogue::key_in_version;
-use crate::flink::java;
 use crate::flink::same_value::is_default;
 use crate::flink::shipped::is_supplied_by_image;
-use crate::flink::target::{Deployment, FactSource, FileRole};
-use crate::flink::{Target, Version, memory, options};
+use crate::flink::target::{FactSource, FileRole};
+use crate::flink::{Target, Version, options};
 use crate::io::{Bounds, ConfigFile};
 use crate::words::counted;
 use std::collections::HashSet;
@@ -316,7 +314,10 @@ fn role(
     lost_options: &[&str],
     is_problem: bool,
 ) -> FileRole {
-    let how_to_use = how_to_use_text(container, name, config);
+    let version = container
+        .version()
+        .map_or(Version::V1_20, |(version, _)| version);
+    let how_to_use = how_to_use_text(container, name, config, version);
     FileRole::Unused {
         reason: reason_text(container, lost_options),
         help: format!("{how_to_use}; give fctl the name of the file to check its options first"),
@@ -341,49 +342,4 @@ fn reason_text(container: &DescribedContainer, lost_options: &[&str]) -> String 
 
     let compose_file = compose_file.to_string_lossy();
     format!("{compose_file} starts Flink without this file{consequence}")
-}
-
-/// "mount it at `/opt/flink/conf/config.yaml`"
-fn how_to_use_text(container: &DescribedContainer, name: &str, config: &Config) -> String {
-    let has_size = |process: &str| {
-        let mut keys = config.entries.iter().map(|entry| &entry.key);
-        let totals = [".process.size", ".flink.size", ".heap."];
-        keys.any(|key| key.starts_with(process) && contains_any(key, &totals))
-    };
-    let has_sizes = has_size("jobmanager") && has_size("taskmanager");
-    if !has_sizes && container.origin != ImageOrigin::StatefunMaster {
-        return "set its options in `FLINK_PROPERTIES`, because the file lacks a memory size that Flink needs to start".to_owned();
-    }
-
-    let version = container
-        .version()
-        .map_or(Version::V1_20, |(version, _)| version);
-    let deployment = Deployment::Standalone;
-    let sizes_fit = memory::job_manager(config, version, deployment).is_ok()
-        && memory::task_manager(config, version, deployment).is_ok();
-    if has_sizes && !sizes_fit {
-        return "set its options in `FLINK_PROPERTIES`, without the memory sizes, with which Flink does not start".to_owned();
-    }
-
-    let needs_flags = container
-        .image
-        .as_ref()
-        .and_then(java::of_image)
-        .is_some_and(|java| java >= 17);
-    if needs_flags
-        && !config
-            .entries
-            .iter()
-            .any(|entry| entry.text().contains("--add-opens"))
-    {
-        return "set its options in `FLINK_PROPERTIES`, because the file lacks the image's `--add-opens` flags for Java".to_owned();
-    }
-
-    if config_names(version).contains(&name) {
-        return format!("mount it at `/opt/flink/conf/{name}`");
-    }
-    let read_name = config_names(version)[0];
-    format!(
-        "write its options into a `{read_name}`, which Flink {version} reads, and mount that at `/opt/flink/conf/{read_name}`"
-    )
 }
