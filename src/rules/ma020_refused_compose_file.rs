@@ -15,6 +15,8 @@ pub(super) static RULE: Rule = Rule {
 Compose files that start Flink:
 
 - A key stands twice in one map.
+- A file with a name such as `docker-compose.yml` has its services at the top level. Docker Compose 2.40 and 5.5 refuse it. This is a
+  warning, because version 1.29 reads such a file unless it has `version`. fctl checks the containers only below `services`.
 - A key is misspelt or at the wrong place, for example a service below `networks`.
 - `ports`, `volumes`, `environment` or a similar key is empty, or has a single value instead of a list.
 - An entry in the map of `depends_on` is empty.
@@ -79,9 +81,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 .clone_into(&mut help);
         }
         let severity = match refusal {
-            // People can start only some of the containers, or add a file.
+            // People can start only some of the containers, use Docker Compose 1, or add a file.
             // `flink run` brings a PyFlink of its own.
             Refusal::SharedPort { .. }
+            | Refusal::MissingServicesKey
             | Refusal::ScaledName { .. }
             | Refusal::Image(ImageFault::OtherPyflink | ImageFault::UnexplainedCopy { .. }) => {
                 Severity::Warning
@@ -117,6 +120,10 @@ fn follows_disabled_key(subject: &Subject<'_>, key_start: usize) -> bool {
 
 fn message_and_help(refusal: &Refusal) -> (String, String) {
     match refusal {
+        Refusal::MissingServicesKey => (
+            "the file lacks the key `services`: Docker Compose 2 and later refuse it".to_owned(),
+            "add the line `services:` and indent all services below it; then run fctl again to check their containers".to_owned(),
+        ),
         Refusal::UnknownKey { key, parent, help } => (
             format!("{parent} cannot have the key {key}: Docker Compose refuses the file"),
             help.clone(),

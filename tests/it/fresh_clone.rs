@@ -1,5 +1,6 @@
 //! Compose files that do not work for somebody who clones the repository and follows its README.
 
+use crate::field_samples::severities;
 use crate::hidden_faults::{in_compose, with_options};
 
 const NONE: [&str; 0] = [];
@@ -79,4 +80,24 @@ fn a_file_outside_of_git_needs_an_origin() {
     ] {
         assert_eq!(check(source, other), NONE, "{source} {other:?}");
     }
+}
+
+#[test]
+fn services_at_the_top_level_need_docker_compose_1() {
+    let old = "leader:\n  image: flink:1.17\n  command: jobmanager\n";
+    let check = |name, text: &str| severities("MA020", &[(name, text)]);
+
+    assert_eq!(check("docker-compose.yml", old), WARNING);
+    assert_eq!(
+        check("compose.yaml", &format!("version: '3'\n{old}")),
+        WARNING
+    );
+
+    let corrected = format!("services:\n  {}", old.replace('\n', "\n  "));
+    assert_eq!(check("docker-compose.yml", &corrected), NONE);
+    assert_eq!(
+        check("docker-compose.yml", &old.replace("flink", "wren")),
+        NONE
+    );
+    assert_eq!(check("values.yaml", old), NONE);
 }

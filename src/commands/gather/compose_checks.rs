@@ -22,7 +22,7 @@ use super::submitted_jobs::submission_fault;
 use crate::config::NoteKind;
 use crate::config::manifest::{
     ConfigSource, ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault,
-    ImageMaker, ImageVersion, Manifest, Refusal, contains_any, names_of_size,
+    ImageMaker, ImageVersion, Manifest, Refusal, contains_any, file_name, names_of_size,
 };
 use crate::flink::Version;
 use crate::flink::options::INTERVAL;
@@ -45,7 +45,7 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         service.is_none_or(|service| is_based_on_flink(text.file, service, &fault.kind))
     };
     let is_true =
-        |fault: &ContainerFault| is_confirmed(text.file, path.as_deref(), fault, || *is_merged);
+        |fault: &ContainerFault| is_confirmed(text, path.as_deref(), fault, || *is_merged);
 
     complete_services(text.file, manifest, || *is_merged);
     add_replaced_scripts(text.file, manifest);
@@ -63,13 +63,19 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
 /// False if the files around a compose file refute a fault, or if the fault needs them and `path` is
 /// `None`. `path` is the real path of the compose file.
 fn is_confirmed(
-    file: &ConfigFile,
+    text: &FileText<'_>,
     path: Option<&Path>,
     fault: &ContainerFault,
     is_merged: impl Fn() -> bool,
 ) -> bool {
+    let file = text.file;
     let bounds = &file.bounds;
     match &fault.kind {
+        // The values of a chart can have the same form.
+        FaultKind::RefusedFile(Refusal::MissingServicesKey) => {
+            let name = file_name(&text.name);
+            name.starts_with("docker-compose") || name.starts_with("compose.")
+        }
         FaultKind::RefusedFile(Refusal::Undefined { name, .. }) => path.is_some_and(|path| {
             !is_defined_elsewhere(path, name, bounds) || is_used_alone(path, bounds)
         }),

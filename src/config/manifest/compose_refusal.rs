@@ -1,6 +1,6 @@
 //! Finds out why Docker Compose refuses a file. Tested with `docker-compose config` of version 2.
 
-use super::compose_schema::schema_refusal;
+use super::compose_schema::{schema_refusal, top_level_flink_service};
 use super::compose_variables::{blank_behind_name, foreign_syntax};
 use super::container_fault::{ContainerFault, FaultKind, Refusal};
 use super::container_start::ROLES;
@@ -16,6 +16,11 @@ const MOST_PARTS: usize = 100_000;
 
 /// The first reason of each kind why Docker Compose refuses a file. Empty for a file of another program.
 pub(super) fn find_refusals(root: Part<'_>) -> Vec<ContainerFault> {
+    let fault = |(refusal, place)| ContainerFault::new(FaultKind::RefusedFile(refusal), place);
+    if let Some(place) = top_level_flink_service(root) {
+        return vec![fault((Refusal::MissingServicesKey, place))];
+    }
+
     let is_compose_file =
         |services: &Part<'_>| services.is_map() && root.get("apiVersion").is_none();
     let Some(services) = root.get("services").filter(is_compose_file) else {
@@ -35,7 +40,6 @@ pub(super) fn find_refusals(root: Part<'_>) -> Vec<ContainerFault> {
         ],
     };
 
-    let fault = |(refusal, place)| ContainerFault::new(FaultKind::RefusedFile(refusal), place);
     refusals.into_iter().flatten().map(fault).collect()
 }
 

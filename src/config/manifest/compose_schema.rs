@@ -66,6 +66,22 @@ pub(super) fn schema_refusal(root: Part<'_>) -> Option<(Refusal, Span)> {
     })
 }
 
+/// The name of the first service of Flink, if all services stand at the top level of the file.
+pub(super) fn top_level_flink_service(root: Part<'_>) -> Option<Span> {
+    let services = || entries(root).filter(|(key, _)| !is_allowed(*key, FILE_KEYS));
+    let is_of_flink = |service: Part<'_>| {
+        let mut origins = ["image", "build"]
+            .into_iter()
+            .filter_map(|key| service.get(key)?.text());
+        origins.any(|origin| origin.contains("flink"))
+    };
+
+    let (name, _) = services().find(|(_, service)| is_of_flink(*service))?;
+    let has_only_services =
+        services().all(|(_, part)| is_service(part) || part.get("extends").is_some());
+    (has_only_services && root.get("services").is_none()).then(|| name.span())
+}
+
 fn service_refusal(name: Part<'_>, service: Part<'_>) -> Option<(Refusal, Span)> {
     let service_name = name.text()?;
     if let Some((key, value)) = unknown_entry(service, SERVICE_KEYS) {
@@ -123,10 +139,12 @@ fn entries(map: Part<'_>) -> impl Iterator<Item = (Part<'_>, Part<'_>)> {
 
 /// The first entry of a map whose key is neither one of `keys` nor an extension.
 fn unknown_entry<'a>(map: Part<'a>, keys: &str) -> Option<(Part<'a>, Part<'a>)> {
-    entries(map).find(|(key, _)| {
-        let key = key.text().unwrap_or("");
-        !key.starts_with("x-") && key != "<<" && !keys.split(' ').any(|known| known == key)
-    })
+    entries(map).find(|(key, _)| !is_allowed(*key, keys))
+}
+
+fn is_allowed(key: Part<'_>, keys: &str) -> bool {
+    let key = key.text().unwrap_or("");
+    key.starts_with("x-") || key == "<<" || keys.split(' ').any(|known| known == key)
 }
 
 fn unknown_key(key: Part<'_>, value: Part<'_>, parent: &str, keys: &str) -> (Refusal, Span) {

@@ -328,6 +328,8 @@ pub enum BareEffect {
 /// Why Docker Compose refuses a file.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Refusal {
+    /// The services stand at the top level, as only Docker Compose 1 allows.
+    MissingServicesKey,
     /// A map has a key twice.
     DoubleKey { key: String },
     /// A service uses a name that the file does not define. `section` is `services` or `volumes`.

@@ -8,7 +8,7 @@ use super::client_address::{client_at_rpc_port, clients_without_address};
 use super::config_map_file::turns_on_ha;
 use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_directories::unshared_directory;
-use super::container_fault::{ContainerFault, FaultKind, ImageFault};
+use super::container_fault::{ContainerFault, FaultKind, ImageFault, Refusal};
 use super::container_start::{
     command_for_root, hidden_jars, missing_program, old_file_in_command, own_image_without_command,
     start_fault,
@@ -64,9 +64,8 @@ pub(super) fn add_container_faults(manifest: &mut Manifest) {
     let mut all = containers.all.iter();
     let index = all.position(|container| container.has_place(place));
     let mut containers = containers.all.into_iter();
-    if let Some(container) = containers.nth(index.unwrap_or(0)) {
-        manifest.inner.push(empty_config(container, faults));
-    }
+    let container = containers.nth(index.unwrap_or(0));
+    manifest.inner.push(empty_config(container, faults));
 }
 
 /// Tells the configurations of FlinkDeployments which plugins their pods enable.
@@ -98,7 +97,10 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
 
     let mut faults = Vec::new();
     let mut of_flink = containers.all.iter().filter(|c| c.is_of_flink());
-    if of_flink.any(FlinkContainer::is_service) {
+    // Without the key `services`, the search has found no containers.
+    let lacks_services =
+        |fault: &ContainerFault| fault.kind == FaultKind::RefusedFile(Refusal::MissingServicesKey);
+    if of_flink.any(FlinkContainer::is_service) || containers.refusals.iter().any(lacks_services) {
         faults.extend(containers.refusals.iter().cloned());
     }
     faults.extend(
@@ -512,9 +514,14 @@ fn merge_same(faults: Vec<ContainerFault>) -> Vec<ContainerFault> {
 }
 
 /// A configuration without options, for a file that has no other.
-fn empty_config(container: FlinkContainer, faults: Vec<ContainerFault>) -> EmbeddedConfig {
-    let mut inner = EmbeddedConfig::without_options(container.title);
+fn empty_config(container: Option<FlinkContainer>, faults: Vec<ContainerFault>) -> EmbeddedConfig {
+    let title = container.as_ref().map_or("services", |c| &c.title);
+    let mut inner = EmbeddedConfig::without_options(title.to_owned());
     inner.started.faults = faults;
+    let Some(container) = container else {
+        return inner;
+    };
+
     inner.started.processes = container.process.map(Arc::new).into_iter().collect();
     EmbeddedConfig {
         object: container.object,
