@@ -8,18 +8,22 @@ pub(super) static RULE: Rule = Rule {
     id: "MA023",
     name: "old-connector",
     severity: Severity::Warning,
-    summary: "A Dockerfile adds a Kafka connector that is too old for the Flink of its image: jobs that use it fail",
+    summary: "A container gets a connector that is too old for the Flink of its image: jobs that use it fail",
     explain: "\
 ## What it checks
-The Dockerfiles that a compose file builds `FROM` an image of the Flink project. The rule compares the version of that image
-with the name of the Kafka connector that a `RUN` downloads. `flink` without a tag and `flink:latest` are Flink 2.
+The jars that a Dockerfile downloads or copies into an image of the Flink project, and those that a compose file mounts into
+its `lib` one by one. The rule compares the version in the name of the jar with that of the image. `flink` without a tag and
+`flink:latest` are Flink 2.
+
+It knows the connectors for Kafka, JDBC and Elasticsearch 7, and those of Flink CDC for MySQL and PostgreSQL. Flink CDC up
+to 3.5 is built for Flink 1.
 
 ## Why it matters
 Flink 2 has removed classes that these connectors need. The cluster starts, but jobs that use the connector fail. An image
 without a version gets this fault by itself, when it is built again.
 
-Flink 1.18 has replaced Guava 30, which the connectors 1.15 to 1.17.1 and 3.0.0-1.17 need for writing. Their jobs fail with
-`NoClassDefFoundError`. This is not reported if the Dockerfile or a volume can add that library.
+Flink 1.18 has replaced Guava 30, which the Kafka connectors 1.15 to 1.17.1 and 3.0.0-1.17 need for writing. Their jobs fail
+with `NoClassDefFoundError`. This is not reported if the Dockerfile or a volume can add that library.
 
 ## Example
 ```dockerfile
@@ -34,33 +38,55 @@ FROM flink:1.19.3
 ```
 
 ## Flink versions
-All. Only the version of the image counts. Tried with the connectors 1.17.1 and 3.2.0-1.19 on Flink 2.0.2 and 2.3.0,
-and with 1.17.1 on Flink 1.17.2 to 1.20.5.",
+All. Only the version of the image counts. Tried on Flink 2.0.2 and 2.3.0 with Kafka 1.17.1 and 3.2.0-1.19, JDBC 3.3.0-1.20,
+Elasticsearch 3.0.1-1.17 and CDC 3.5.0, and on Flink 1.17.2 to 1.20.5 with Kafka 1.17.1.",
     check: Check::Config(check),
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
-        let FaultKind::OldConnector {
-            jar,
-            image,
-            is_flink_2,
-        } = &fault.kind
-        else {
-            continue;
+        let (message, help) = match &fault.kind {
+            FaultKind::OldConnector {
+                jar,
+                image,
+                failing_use,
+                others,
+                added_by,
+            } => (
+                format!(
+                    "{added_by} adds {jar} to `{image}`, which is Flink 2: jobs that {failing_use} fail"
+                ),
+                help_for_flink_2_text(jar, others),
+            ),
+            FaultKind::OldGuava { jar, image } => (
+                format!(
+                    "the Dockerfile adds {jar} to `{image}`, which lacks the Guava that it needs: jobs that write to Kafka fail"
+                ),
+                format!("{USE_OLD_IMAGE}, or use a connector for the version of the image"),
+            ),
+            _ => continue,
         };
-        let (consequence, version) = if *is_flink_2 {
-            ("which is Flink 2: jobs that use Kafka fail", "Flink 2")
-        } else {
-            (
-                "which lacks the Guava that it needs: jobs that write to Kafka fail",
-                "the version of the image",
-            )
-        };
-        let message = format!("the Dockerfile adds {jar} to `{image}`, {consequence}");
         findings
             .at(Severity::Warning, fault.place, message)
             .also(fault.other_places.iter().copied(), "the same here")
-            .help(format!("base the image on the Flink version in the name of the jar, or use a connector for {version}"));
+            .help(help);
     }
+}
+
+const USE_OLD_IMAGE: &str = "base the image on the Flink version in the name of the jar";
+
+/// "base the image on ..., or use a connector for Flink 2; the same holds for flink-connector-jdbc-3.2.0-1.19.jar"
+fn help_for_flink_2_text(jar: &str, others: &[String]) -> String {
+    // The name of a jar of Flink CDC has its own version.
+    let use_old_image = if jar.contains("-cdc-") {
+        "base the image on a version of Flink 1 that this release of Flink CDC supports"
+    } else {
+        USE_OLD_IMAGE
+    };
+
+    let help = format!("{use_old_image}, or use a connector for Flink 2");
+    if others.is_empty() {
+        return help;
+    }
+    format!("{help}; the same holds for {}", others.join(", "))
 }

@@ -1,7 +1,7 @@
 //! MA025: the cluster of a compose file lacks a jar that its jobs need.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::FaultKind;
+use crate::config::manifest::{FaultKind, Library};
 use crate::report::Severity;
 use crate::words::counted;
 
@@ -21,6 +21,7 @@ Compose files, and the repository around them:
   The rule is silent if the image, a volume or a command can add a jar, or if a file of the repository names that jar.
 - A Dockerfile puts `flink-connector-kafka` into `lib`, and nothing adds `kafka-clients` there. A copy in the jar of the job
   does not help, because Flink loads the connector from `lib`.
+- A Dockerfile puts `flink-sql-connector-mysql-cdc` 3.1 or later into `lib`, and nothing adds the driver of MySQL.
 - `FLINK_PROPERTIES` has `-javaagent` with a file that no volume brings. This is an error: the JVM does not start.
 
 ## Why it matters
@@ -82,7 +83,16 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 ),
                 "put the jar of each connector of the job into /opt/flink/lib of each container of Flink, with a volume or a Dockerfile",
             ),
-            FaultKind::ThinConnector { jar } => (
+            FaultKind::ThinConnector {
+                jar,
+                library: Library::MysqlDriver,
+            } => (
+                format!(
+                    "the Dockerfile puts {jar} into `lib` without the driver of MySQL: jobs that use this connector fail"
+                ),
+                "add the jar of mysql-connector-java 8.0.27 beside it",
+            ),
+            FaultKind::ThinConnector { jar, .. } => (
                 format!(
                     "the Dockerfile puts {jar} into `lib` without kafka-clients: jobs that use Kafka fail"
                 ),

@@ -21,6 +21,7 @@ mod clients_and_jars;
 mod cluster;
 mod compose_samples;
 mod compose_services;
+mod connectors;
 mod diff;
 mod dockerfiles;
 mod docs;

@@ -4,7 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
 /**
- * Plans a job of Flink SQL that reads and writes one table. It connects to nothing.
+ * Plans a job of Flink SQL that reads and writes one table, as far as its connector can. It connects to nothing.
  *
  * <p>Standard input: the options of the table a line. Standard output: a line each with `planned`, `UnknownConnector`, or the
  * class of the first cause.
@@ -25,9 +25,19 @@ public final class Plans {
         Class<?> tables = Class.forName(API + "TableEnvironment");
         Object environment = tables.getMethod("create", settings).invoke(null, settings.getMethod("inStreamingMode").invoke(null));
         Method execute = tables.getMethod("executeSql", String.class);
-        execute.invoke(environment, "CREATE TABLE t (a INT) WITH (" + options + ")");
+
+        String column = "a INT";
+        String job = "INSERT INTO t SELECT * FROM t";
+        if (options.contains("-cdc'")) {
+            column += " PRIMARY KEY NOT ENFORCED";
+            job = "SELECT * FROM t";
+        } else if (options.contains("'elasticsearch")) {
+            job = "INSERT INTO t VALUES (1)";
+        }
+
+        execute.invoke(environment, "CREATE TABLE t (" + column + ") WITH (" + options + ")");
         try {
-            execute.invoke(environment, "EXPLAIN INSERT INTO t SELECT * FROM t");
+            execute.invoke(environment, "EXPLAIN " + job);
             return "planned";
         } catch (InvocationTargetException e) {
             Throwable cause = e;

@@ -1,10 +1,9 @@
-//! What people add to Flink's images: reporters (KY022), connectors (MA023, MA025), jobs (MA024, KY018) and
+//! What people add to Flink's images: reporters (KY022), jobs (MA024, KY018) and
 //! memory sizes (KY008). fctl reports exactly what Flink refuses.
 
 use crate::jars::{class_path, class_path_of};
 use crate::{ask, minor, scratch};
 use fctl::flink::autoscaler::split_unknown;
-use fctl::flink::connectors::SEPARATE_CONNECTORS;
 use fctl::flink::removed_classes::REMOVED_CLASSES;
 use serde_json::Value;
 use std::process::Command;
@@ -62,97 +61,6 @@ fn a_reporter_starts_unless_fctl_warns() {
             let help = help_of("KY022", &[file], &["--flink-version", minor(release)]);
             assert_eq!(help.is_some(), count == "0", "Flink {release}: {line}");
         }
-    }
-}
-
-fn ask_with_connector(program: &str, release: &str, connector: &str, table: &str) -> String {
-    let jars = [
-        class_path(release),
-        class_path(&format!("{release}/more")),
-        class_path_of("connector", connector),
-    ];
-    ask::lines_with(program, &jars.join(":"), &[table.to_owned()]).concat()
-}
-
-fn is_connector_reported(release: &str, connector: &str) -> bool {
-    const SERVICES: &str = "services:\n  jobmanager:\n    build: .\n    command: jobmanager\n    \
-        environment:\n      FLINK_PROPERTIES: 'jobmanager.rpc.address: jobmanager'\n";
-
-    let dockerfile = format!(
-        "FROM flink:{release}\nRUN wget -P lib https://repo.example/flink-sql-connector-kafka-{connector}.jar\n"
-    );
-    let files = [
-        ("compose.yaml", SERVICES.to_owned()),
-        ("Dockerfile", dockerfile),
-    ];
-    help_of("MA023", &files, &[]).is_some()
-}
-
-/// No broker runs, so a writer that works gets as far as waiting for one.
-#[test]
-#[ignore = "needs Flink's jars: tests/run oracle"]
-fn a_job_calls_kafka_unless_fctl_warns() {
-    const TABLE: &str = "'connector'='kafka', 'topic'='a', 'format'='csv', \
-        'properties.bootstrap.servers'='127.0.0.1:1', 'properties.max.block.ms'='100'";
-
-    for (release, connector) in [
-        ("1.18.1", "1.17.1"),
-        ("1.19.3", "1.17.1"),
-        ("1.19.3", "3.2.0-1.19"),
-        ("1.20.5", "1.17.1"),
-    ] {
-        let answer = ask_with_connector("Writes", release, connector, TABLE);
-        let expected = if is_connector_reported(release, connector) {
-            "NoGuava"
-        } else {
-            "TimeoutException"
-        };
-        assert_eq!(answer, expected, "Flink {release} with {connector}");
-    }
-}
-
-#[test]
-#[ignore = "needs Flink's jars: tests/run oracle"]
-fn a_job_for_kafka_is_planned_unless_fctl_warns() {
-    const TABLE: &str = "'connector'='kafka', 'topic'='a', 'format'='csv', \
-        'properties.bootstrap.servers'='127.0.0.1:1', 'scan.startup.mode'='earliest-offset'";
-
-    for (release, connector) in [
-        ("1.19.3", "3.2.0-1.19"),
-        ("2.0.2", "1.17.1"),
-        ("2.0.2", "3.2.0-1.19"),
-        ("2.0.2", "4.0.1-2.0"),
-        ("2.3.0", "1.17.1"),
-        ("2.3.0", "3.2.0-1.19"),
-    ] {
-        let answer = ask_with_connector("Plans", release, connector, TABLE);
-        let expected = if is_connector_reported(release, connector) {
-            "ClassNotFoundException"
-        } else {
-            "planned"
-        };
-        assert_eq!(answer, expected, "Flink {release} with {connector}");
-    }
-}
-
-#[test]
-#[ignore = "needs Flink's jars: tests/run oracle"]
-fn no_distribution_has_the_separate_connectors() {
-    let tables = SEPARATE_CONNECTORS.map(|(name, _)| format!("'connector'='{name}'"));
-    let own_table = "'connector'='filesystem', 'path'='/wren', 'format'='csv'".to_owned();
-
-    for release in ["1.15.4", "2.3.0"] {
-        let jars = [class_path(release), class_path(&format!("{release}/more"))];
-        let lines = [&tables[..], std::slice::from_ref(&own_table)].concat();
-        let mut answers = ask::lines_with("Plans", &jars.join(":"), &lines);
-
-        // On Java 17, Flink 1.15 finds its own connector, and fails later.
-        assert_ne!(answers.pop().as_deref(), Some("UnknownConnector"));
-        assert_eq!(
-            answers,
-            tables.each_ref().map(|_| "UnknownConnector"),
-            "{release}"
-        );
     }
 }
 
@@ -302,22 +210,5 @@ fn sizes_fit_the_total_of_the_image_unless_fctl_has_an_error() {
             let is_refused = answer.split(" | ").any(|sizes| sizes == "-");
             assert_eq!(*starts, !is_refused, "Flink {release}: {options}");
         }
-    }
-}
-
-#[test]
-#[ignore = "needs Flink's jars: tests/run oracle"]
-fn the_thin_connector_needs_the_client_of_kafka() {
-    const TABLE: &str = "'connector'='kafka', 'topic'='a', 'format'='csv', \
-        'properties.bootstrap.servers'='127.0.0.1:1', 'scan.startup.mode'='earliest-offset'";
-
-    for (release, connector) in [("1.17.2", "1.17.1"), ("2.0.2", "4.0.1-2.0")] {
-        let jars = [
-            class_path(release),
-            class_path(&format!("{release}/more")),
-            class_path_of("thin-connector", connector),
-        ];
-        let answers = ask::lines_with("Plans", &jars.join(":"), &[TABLE.to_owned()]);
-        assert_eq!(answers, ["ClassNotFoundException"], "Flink {release}");
     }
 }

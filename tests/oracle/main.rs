@@ -17,6 +17,7 @@ mod catalogues;
 mod classes;
 mod clients;
 mod compare;
+mod connectors;
 mod delays;
 mod ha_damage;
 mod ha_files;

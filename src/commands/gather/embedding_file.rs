@@ -212,11 +212,7 @@ fn add_own_image(manifest: &Path, bounds: &Bounds, target: &mut Target) {
     let fault = build_failure(&built).filter(|kind| {
         matches!(
             kind,
-            FaultKind::AbsentPlugin { .. }
-                | FaultKind::OldConnector {
-                    is_flink_2: true,
-                    ..
-                }
+            FaultKind::AbsentPlugin { .. } | FaultKind::OldConnector { .. }
         )
     });
     target

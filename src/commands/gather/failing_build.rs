@@ -82,10 +82,7 @@ fn may_be_cured_by_volume(fault: &FaultKind, container: &DescribedContainer) -> 
     let mut targets = container.volumes.iter().map(|volume| &volume.target);
     matches!(
         fault,
-        FaultKind::OldConnector {
-            is_flink_2: false,
-            ..
-        } | FaultKind::ThinConnector { .. }
+        FaultKind::OldGuava { .. } | FaultKind::ThinConnector { .. }
     ) && targets.any(|target| target.contains("/flink/lib"))
 }
 

@@ -6,7 +6,9 @@ use super::files_around::{is_script, is_yaml};
 use super::missing_paths::is_missing_file;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::Span;
-use crate::config::manifest::{ContainerFault, DerivedImage, FaultKind, contains_any};
+use crate::config::manifest::{
+    ContainerFault, DerivedImage, FaultKind, connector_for_flink_1, contains_any, file_name,
+};
 use crate::flink::connectors::{SEPARATE_CONNECTORS, connectors_of_python, used_connectors};
 use crate::io::ConfigFile;
 use std::collections::BTreeSet;
@@ -51,7 +53,8 @@ pub(super) fn missing_jar(file: &ConfigFile, place: Span) -> Option<ContainerFau
         .partition(|service| service.role.is_some() || service.image.is_some());
 
     let fault = missing_mount(file, path, &of_flink).or_else(|| {
-        let kind = missing_connector(file, &of_flink, &others)?;
+        let kind = mounted_old_connector(&of_flink)
+            .or_else(|| missing_connector(file, &of_flink, &others))?;
         Some(ContainerFault::new(kind, place))
     });
     let mut services = of_flink.iter();
@@ -67,9 +70,7 @@ fn missing_mount(
     /// Each check reads the files around, so only some jars are checked.
     const MOST_JARS: usize = 20;
 
-    let volumes = services.iter().flat_map(|service| &service.volumes);
-    let in_lib = volumes.filter(|volume| volume.target.starts_with("/opt/flink/lib/"));
-    let sources = in_lib.map(|volume| volume.source.as_str());
+    let sources = services.iter().flat_map(|service| sources_in_lib(service));
     let jars: BTreeSet<&str> = sources
         .filter(|source| source.starts_with('.') && source.ends_with(".jar"))
         .collect();
@@ -92,6 +93,22 @@ fn missing_mount(
 
     (!may_fetch_jars(file))
         .then(|| ContainerFault::new(kind, Span::new(start, start + source.len())))
+}
+
+/// Reports connectors for Flink 1 that a service mounts into the `lib` of Flink 2.
+fn mounted_old_connector(services: &[&DescribedContainer]) -> Option<FaultKind> {
+    let mut official = services.iter().filter(|service| service.has_official_image);
+    official.find_map(|service| {
+        let jars: Vec<&str> = sources_in_lib(service).map(file_name).collect();
+        connector_for_flink_1(&jars, service.image.as_ref()?, "a volume")
+    })
+}
+
+/// What a service mounts into Flink's `lib`.
+fn sources_in_lib(service: &DescribedContainer) -> impl Iterator<Item = &str> {
+    let volumes = service.volumes.iter();
+    let in_lib = volumes.filter(|volume| volume.target.starts_with("/opt/flink/lib/"));
+    in_lib.map(|volume| volume.source.as_str())
 }
 
 /// True if a script, a build, a page or a submodule of the file's repository can bring jars.

@@ -98,11 +98,7 @@ fn find_faults(content: &str) -> Result<(BuiltImage, Vec<ContainerFault>), &'sta
     faults.retain(|fault| {
         !matches!(
             fault.kind,
-            FaultKind::ThinConnector { .. }
-                | FaultKind::OldConnector {
-                    is_flink_2: false,
-                    ..
-                }
+            FaultKind::ThinConnector { .. } | FaultKind::OldGuava { .. }
         )
     });
     Ok((image, faults))

@@ -2,8 +2,8 @@
 //! of its Dockerfile show it.
 
 use super::called_script::file_name;
+use super::connector_jars::{old_connector, thin_connector};
 use super::container_fault::{FaultKind, ImageFault};
-use super::derived_image::DerivedImage;
 use super::image::{ImageVersion, minor_release};
 use super::plugin_jar::{absent_copied_jar, exceeded_release};
 use super::process::ImageMaker;
@@ -163,94 +163,4 @@ fn absent_jar(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
         let is_added = earlier.any(|other| other.contains(jar));
         absent_copied_jar(jar, base).filter(|_| !is_added)
     })
-}
-
-/// Reports a connector for Kafka that a command downloads into an image with a Flink that is too new for it.
-fn old_connector(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
-    let is_flink_2 = base.is_latest() || minor_release(&base.release)? >= (2, 0);
-    let lacks_guava =
-        !is_flink_2 && minor_release(&base.release)? >= (1, 18) && !may_add_guava(image);
-    let words = image
-        .steps
-        .iter()
-        .flat_map(|step| step.split([' ', '"', '\'']));
-    let jars: Vec<&str> = words
-        .filter(|word| word.contains("://"))
-        .map(file_name)
-        .filter(|name| name.contains("connector-kafka") && name.starts_with("flink-"))
-        .collect();
-
-    // `flink-sql-connector-kafka-1.17.1.jar`, and later `flink-sql-connector-kafka-3.2.0-1.19.jar`.
-    let is_old = |jar: &&str| {
-        let version = jar.strip_suffix(".jar").and_then(|n| n.rsplit('-').next());
-        is_flink_2 && version.is_some_and(|version| version.starts_with("1."))
-            || lacks_guava && contains_any(jar, &NEED_OLD_GUAVA)
-    };
-    let jar = jars.first().filter(|_| jars.iter().all(is_old))?;
-    Some(FaultKind::OldConnector {
-        jar: (*jar).to_owned(),
-        image: base.image.clone(),
-        is_flink_2,
-    })
-}
-
-/// Reports `flink-connector-kafka` in `lib`, if nothing can put the client of Kafka beside it.
-fn thin_connector(image: &BuiltImage) -> Option<FaultKind> {
-    /// Parts of commands that can bring the client, or jars whose names they do not show.
-    const CLIENT_WORDS: [&str; 12] = [
-        " -i ",
-        "--input-file",
-        "read ",
-        "*.jar",
-        "cdc",
-        "classpath",
-        "gradle",
-        "kafka-clients",
-        "mvn ",
-        "sql-connector-kafka",
-        "tar ",
-        "xargs",
-    ];
-    const LIB_WORDS: [&str; 3] = ["/flink/lib", " lib", " ./lib"];
-
-    let derived = DerivedImage::of(image)
-        .filter(|derived| derived.shows_changes() && !derived.mentions(&CLIENT_WORDS))?;
-    let mut copies = image.copies.iter().chain(&image.stage_copies);
-    if copies.any(|copy| {
-        copy.target.contains(LIB_WORDS[0])
-            && !file_name(&copy.source).starts_with("flink-connector-")
-    }) {
-        return None;
-    }
-
-    let mut for_lib = derived
-        .texts()
-        .filter(|text| contains_any(text, &LIB_WORDS) && !text.starts_with("rm "));
-    for_lib.find_map(|text| {
-        let mut names = text.split([' ', '"', '\'']).map(file_name);
-        let jar = names
-            .find(|name| name.starts_with("flink-connector-kafka") && name.ends_with(".jar"))?;
-        Some(FaultKind::ThinConnector {
-            jar: jar.to_owned(),
-        })
-    })
-}
-
-/// Parts of the names of connectors that write with the Guava 30 of Flink 1.17 and older.
-const NEED_OLD_GUAVA: [&str; 5] = [
-    "kafka-1.15.",
-    "kafka-1.16.",
-    "kafka-1.17.0",
-    "kafka-1.17.1",
-    "kafka-3.0.0-1.17",
-];
-
-/// True if another jar can bring the old Guava. The connectors of Flink CDC contain it.
-fn may_add_guava(image: &BuiltImage) -> bool {
-    let mut copies = image.copies.iter().chain(&image.stage_copies);
-    copies.any(|copy| copy.target.contains("lib"))
-        || image
-            .steps
-            .iter()
-            .any(|step| contains_any(step, &["flink-shaded-guava", "-cdc"]))
 }

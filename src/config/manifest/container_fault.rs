@@ -96,14 +96,21 @@ pub enum FaultKind {
     EmptyLib,
     /// A service mounts `source` as the program that it starts. The caller checks whether it exists.
     MissingProgram { source: String },
-    /// The Dockerfile adds this connector for Flink 1 to an image with Flink 2.
+    /// An image with Flink 2 gets this connector for Flink 1.
     OldConnector {
         jar: String,
         image: String,
-        is_flink_2: bool,
+        /// What jobs cannot do: "use Kafka".
+        failing_use: &'static str,
+        /// The jars of further connectors for Flink 1.
+        others: Vec<String>,
+        /// "the Dockerfile" or "a volume".
+        added_by: &'static str,
     },
-    /// The Dockerfile puts this connector into `lib`, without the client of Kafka.
-    ThinConnector { jar: String },
+    /// The Dockerfile adds a connector for Kafka that needs the Guava of an older Flink.
+    OldGuava { jar: String, image: String },
+    /// The Dockerfile puts this connector into `lib`, without a library that it needs.
+    ThinConnector { jar: String, library: Library },
     /// A Dockerfile downloads a connector with the version of a Flink that no longer published it.
     UnpublishedConnector { jar: String },
     /// A Dockerfile downloads a replaced release of Flink from the mirror `host`.
@@ -437,6 +444,13 @@ pub enum ServiceFault {
     },
     /// The JobManager offers its jars on a random port.
     RandomBlobPort { service: String, has_port: bool },
+}
+
+/// What the jar of a connector needs, and does not contain.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Library {
+    KafkaClient,
+    MysqlDriver,
 }
 
 /// Why the image does not have a jar.

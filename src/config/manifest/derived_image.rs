@@ -135,7 +135,10 @@ impl<'a> DerivedImage<'a> {
 
         // Debian has no connector for Flink.
         let is_for_apt = |text: &String| text.starts_with("apt") || text.contains("/var/lib/apt");
-        let mut others = self.texts().filter(|text| !is_for_apt(text));
+        let others = self.texts().filter(|text| !is_for_apt(text));
+        // These directories have Python and Java, and Flink loads no jar from them.
+        let mut others =
+            others.map(|text| text.replace("/usr/local/lib", "").replace("/usr/lib", ""));
         self.shows_changes() && !others.any(|text| contains_any(&text, &JAR_WORDS))
     }
 

@@ -92,7 +92,8 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
     let word = match fault {
         FaultKind::AbsentPlugin { jar, .. }
         | FaultKind::OldConnector { jar, .. }
-        | FaultKind::ThinConnector { jar }
+        | FaultKind::OldGuava { jar, .. }
+        | FaultKind::ThinConnector { jar, .. }
         | FaultKind::UnpublishedConnector { jar } => artifact_of(jar),
         FaultKind::ArchivedRelease { host, .. } => host,
         FaultKind::FailingBuild(ImageFault::ExistingUser { program }) => program,

@@ -23,6 +23,7 @@ mod compose_variables;
 mod config_map_file;
 mod config_map_use;
 mod configured_container;
+mod connector_jars;
 mod container_directories;
 mod container_fault;
 mod container_faults;
@@ -102,10 +103,11 @@ pub use chart_template::{chart_image, has_templated_file, known_options, may_add
 pub use cluster_faults::rpc_generation;
 pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services};
 pub use config_map_file::turns_on_ha;
+pub use connector_jars::connector_for_flink_1;
 pub use container_directories::{DIRECTORY_OPTIONS, path_of_file_uri};
 pub use container_fault::{
-    BareEffect, ContainerFault, FaultKind, ImageFault, LostArgument, OptionPlace, PluginFault,
-    Refusal, ServiceFault,
+    BareEffect, ContainerFault, FaultKind, ImageFault, Library, LostArgument, OptionPlace,
+    PluginFault, Refusal, ServiceFault,
 };
 pub use container_user::ContainerUser;
 pub use derived_image::DerivedImage;
