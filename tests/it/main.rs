@@ -63,6 +63,7 @@ mod mending;
 mod migrate;
 mod migrate_files;
 mod missing_parts;
+mod mixed_repositories;
 mod mutations;
 mod nested_keys;
 mod operator_objects;

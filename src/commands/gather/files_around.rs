@@ -234,7 +234,7 @@ pub(super) fn is_script(path: &Path) -> bool {
     let extension = path.extension().unwrap_or_default();
     ["sh", "md", "mk", "ps1"]
         .iter()
-        .any(|known| extension == *known)
+        .any(|known| extension.eq_ignore_ascii_case(known))
         || ["Makefile", "justfile", "Taskfile.yml"].contains(&&*name)
         || is_dockerfile_name(&name)
 }

@@ -152,7 +152,10 @@ impl OperatorFiles {
                     .default_directories
                     .extend(path.parent().map(Path::to_owned));
             }
-            if is_program && extension != "md" && contains_any(&text, &SPEC_ACCESSES) {
+            if is_program
+                && !extension.eq_ignore_ascii_case("md")
+                && contains_any(&text, &SPEC_ACCESSES)
+            {
                 found.filled_files.extend(filled_file_names(&text));
             }
         }

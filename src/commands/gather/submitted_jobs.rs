@@ -117,7 +117,9 @@ fn job_fault(
     }
 
     // A page can show a file that its reader has to write.
-    let path = job.job_file().filter(|_| !script.ends_with(".md"))?;
+    let path = job
+        .job_file()
+        .filter(|_| !script.to_lowercase().ends_with(".md"))?;
     let source = missing_source(container, path, bounds)?;
     Some(FaultKind::MissingJobFile { script, source })
 }

@@ -188,6 +188,7 @@ fn check_paths(args: &Validate, style: Style, host: &mut Host<'_>) -> Result<Tot
 
     let mut results = check_files(&files, &mut run, host.env, &mut total);
     if args.format == Format::Text && !args.diff {
+        restore_excerpts(&files, &mut run, host.env, &mut results);
         try_fixes(&files, &run, host.env, &mut results);
     }
     for result in results {
@@ -197,6 +198,34 @@ fn check_paths(args: &Validate, style: Style, host: &mut Host<'_>) -> Result<Tot
         total.join_same_findings();
     }
     Ok(total)
+}
+
+/// Gives the findings their source lines and help back, if only few of many searched files are Flink's.
+fn restore_excerpts(
+    files: &[InputFile],
+    run: &mut ValidateRun<'_>,
+    env: &(dyn Fn(&str) -> Option<OsString> + Sync),
+    results: &mut [PathResult],
+) {
+    let checked = results.iter().filter(|result| !result.configs.is_empty());
+    if run.format != Format::Concise || checked.count() > MAX_QUOTED {
+        return;
+    }
+
+    run.format = Format::Text;
+    for (file, result) in files.iter().zip(results) {
+        let mut stats = result.configs.iter().map(|config| &config.stats);
+        if stats.all(|stats| stats.errors + stats.warnings == 0) {
+            continue;
+        }
+
+        let stdin = &mut std::io::empty();
+        let with_excerpts = check_file(file, run, &mut MachineInput { stdin, env });
+        // The infos of the first check are counted already.
+        for (config, new) in result.configs.iter_mut().zip(with_excerpts.configs) {
+            config.piece = new.piece;
+        }
+    }
 }
 
 /// The files to check. Paths that cannot be read are added to `total`.

@@ -226,15 +226,15 @@ impl Total {
         let fixed = unless_zero(self.fixed, &|| {
             format!("{} fixed; ", counted(self.fixed, "finding"))
         });
-        let findings = if self.files == 0 && skipped == 0 {
-            "no Flink configuration found".to_owned()
-        } else {
-            self.findings_text()
-        };
         let known = unless_zero(self.known, &|| {
             format!(", {} more in the baseline", self.known)
         });
-        let files = counted(self.files, "file");
+        let result = if self.files == 0 && skipped == 0 {
+            "no Flink configuration found".to_owned()
+        } else {
+            let files = counted(self.files, "file");
+            format!("{}{known} in {files}", self.findings_text())
+        };
         let foreign = unless_zero(self.foreign, &|| {
             format!(", {} other config.yaml left out", self.foreign)
         });
@@ -243,7 +243,7 @@ impl Total {
 
         let risk = self.risk_text();
 
-        format!("{fixed}{findings}{known} in {files}{foreign}{skipped}{left_out}{risk}")
+        format!("{fixed}{result}{foreign}{skipped}{left_out}{risk}")
     }
 
     /// `2 errors, 1 warning`

@@ -61,8 +61,10 @@ pub(super) fn add_container_faults(manifest: &mut Manifest) {
 
     let place = first.place;
     // The whole file can have a fault, too.
-    let mut all = containers.all.iter();
-    let index = all.position(|container| container.has_place(place));
+    let all = || containers.all.iter();
+    let index = all()
+        .position(|container| container.has_place(place))
+        .or_else(|| all().position(FlinkContainer::is_of_flink));
     let mut containers = containers.all.into_iter();
     let container = containers.nth(index.unwrap_or(0));
     manifest.inner.push(empty_config(container, faults));
