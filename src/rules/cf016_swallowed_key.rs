@@ -219,6 +219,8 @@ fn help_text(subject: &Subject<'_>, entry: &Entry, text: &str, option: &JoinedOp
         format!("delete the `{sign}`: YAML reads the lines below it as one text")
     } else if text[option.gap.start..option.gap.end].contains("\\n") {
         format!("{own_line}: `\\n` is only a line break between double quotes")
+    } else if is_scalar && !written.starts_with('|') {
+        "write the text below a `|`, without quotes and with one option on each line: elsewhere, YAML joins lines".to_owned()
     } else if meant.is_empty() {
         own_line
     } else {

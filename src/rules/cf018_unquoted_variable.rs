@@ -1,7 +1,7 @@
 //! CF018: `FLINK_PROPERTIES` is a map in a compose file.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::NoteKind;
+use crate::config::{NoteKind, Span};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -42,15 +42,7 @@ All. Compared with Docker Compose.",
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let notes = subject.config.notes.iter();
     for note in notes.filter(|note| note.kind == NoteKind::RefusedByCompose) {
-        // The other variables of a list cannot stand beside a key.
-        let line = subject
-            .source
-            .slice(subject.source.line_at(note.span.start));
-        let help = if line.trim_start().starts_with('-') {
-            "write `- |`, and below it `FLINK_PROPERTIES=` and each option on an indented line; delete this entry if another one sets the variable"
-        } else {
-            "write `FLINK_PROPERTIES: |`, and one indented line for each option"
-        };
+        let help = help_text(subject.source.slice(Span::new(0, note.span.start)));
         findings
             .at(
                 Severity::Error,
@@ -58,5 +50,28 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 "`FLINK_PROPERTIES` is a map to YAML: Docker Compose refuses the file",
             )
             .help(help);
+    }
+}
+
+/// How to write the variable so that it fits beside the other ones. `before` is the file up to the map.
+fn help_text(before: &str) -> &'static str {
+    let lines = before
+        .lines()
+        .rev()
+        .filter_map(|line| line.split('#').next());
+    let line = lines
+        .map(str::trim)
+        .find(|line| !line.is_empty())
+        .unwrap_or("");
+
+    // YAML allows no `|` between brackets.
+    if line.starts_with('-') {
+        "write `- |`, and below it `FLINK_PROPERTIES=` and each option on an indented line; delete this entry if another one sets the variable"
+    } else if line.ends_with(['[', ',']) {
+        r#"write the entry in double quotes, with `\n` between the options: "FLINK_PROPERTIES=key: value""#
+    } else if line.contains('{') {
+        r#"write the value in double quotes, with `\n` between the options: FLINK_PROPERTIES: "key: value""#
+    } else {
+        "write `FLINK_PROPERTIES: |`, and one indented line for each option"
     }
 }

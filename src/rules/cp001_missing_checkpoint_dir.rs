@@ -1,6 +1,6 @@
 //! CP001: jobs take checkpoints, but there is no directory for them.
 
-use super::keys::{advised_name, s3_hint_text, shared_directory};
+use super::keys::{advised_name, shared_directory, storage_hint_text};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::FaultKind;
 use crate::config::manifest::Object;
@@ -96,7 +96,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         .help(format!(
             "set `{name}: {}`, or another directory that every process can reach{}",
             shared_directory(subject, "checkpoints"),
-            s3_hint_text(subject)
+            storage_hint_text(subject)
         ));
 }
 

@@ -1,6 +1,6 @@
 //! CP005: a directory for checkpoints or savepoints that Flink does not accept.
 
-use super::keys::{s3_hint_text, shared_directory};
+use super::keys::{shared_directory, storage_hint_text};
 use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
@@ -71,7 +71,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .help(format!(
                 "set `{option}: {}`, or another directory that every process can reach{}",
                 shared_directory(subject, "checkpoints"),
-                s3_hint_text(subject)
+                storage_hint_text(subject)
             ));
     }
 }

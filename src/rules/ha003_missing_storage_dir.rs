@@ -1,6 +1,6 @@
 //! HA003: high availability is on, but `high-availability.storageDir` has no value.
 
-use super::keys::{s3_hint_text, shared_directory};
+use super::keys::{shared_directory, storage_hint_text};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::java;
 use crate::flink::ha::HaMode;
@@ -47,7 +47,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     };
 
     let directory = shared_directory(subject, "recovery");
-    let hint = s3_hint_text(subject);
+    let hint = storage_hint_text(subject);
     let finding = findings
         .entry(Severity::Error, mode, "`high-availability.storageDir` has no value: the JobManager does not start")
         .note("turns high availability on")

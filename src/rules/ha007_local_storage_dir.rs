@@ -1,6 +1,6 @@
 //! HA007: HA data or checkpoints are on a local disk.
 
-use super::keys::{STOP_JOBS_FIRST, s3_hint_text, shared_directory};
+use super::keys::{STOP_JOBS_FIRST, shared_directory, storage_hint_text};
 use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
@@ -152,7 +152,7 @@ fn help_text(subject: &Subject<'_>, option: &str, reason: LocalReason) -> String
     format!(
         "use storage that every JobManager can reach, for example `{}` ({STOP_JOBS_FIRST}); {other_way}{}",
         shared_directory(subject, directory_name(option)),
-        s3_hint_text(subject)
+        storage_hint_text(subject)
     )
 }
 

@@ -1,6 +1,6 @@
 //! HA020: the upgrade mode of a FlinkDeployment needs options that are not set.
 
-use super::keys::{s3_hint_text, shared_directory};
+use super::keys::{shared_directory, storage_hint_text};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::flink::options::{CHECKPOINTS, RenamedOption, SAVEPOINTS, key_in};
@@ -59,7 +59,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .at(Severity::Error, word.span, message)
             .help(format!(
                 "{help}, unless the operator's defaults do{}",
-                s3_hint_text(subject)
+                storage_hint_text(subject)
             ));
         if object.is_deployment() {
             finding.rests_on_missing();

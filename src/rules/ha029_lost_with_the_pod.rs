@@ -1,6 +1,6 @@
 //! HA029: jobs on Kubernetes that make checkpoints, and lose them with the JobManager.
 
-use super::keys::{advised_name, ha_lines_text, s3_hint_text, shared_directory};
+use super::keys::{advised_name, ha_lines_text, shared_directory, storage_hint_text};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::Role;
 use crate::flink::ha::HaMode;
@@ -118,7 +118,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         (None, None) => return,
     };
     let finding =
-        finding.help(help_text(subject) + &directory_text(subject) + s3_hint_text(subject));
+        finding.help(help_text(subject) + &directory_text(subject) + storage_hint_text(subject));
     if subject.settings.ha.mode.entry().is_none() {
         finding.rests_on_missing();
     }

@@ -196,12 +196,16 @@ fn storage_text(subject: &Subject<'_>, is_in_container: bool) -> String {
     used_storage(subject).unwrap_or_else(|| usual.to_owned())
 }
 
-/// The end of a help that proposes S3 for containers that do not use it yet. Empty for other help.
-pub(super) fn s3_hint_text(subject: &Subject<'_>) -> &'static str {
-    if is_in_container(subject) && used_storage(subject).is_none() {
-        "; S3 also needs its plugin and credentials"
-    } else {
+/// The end of a help that proposes a file system: what Flink needs for it. Empty if the cluster has that.
+pub(super) fn storage_hint_text(subject: &Subject<'_>) -> &'static str {
+    if used_storage(subject).is_some() {
         ""
+    } else if is_in_container(subject) {
+        "; S3 also needs its plugin and credentials"
+    } else if subject.target.deployment == Deployment::Yarn {
+        ""
+    } else {
+        "; HDFS also needs HADOOP_CLASSPATH"
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::FaultKind;
+use crate::flink::version::NamedVersion;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -60,9 +61,25 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         );
         findings
             .at(Severity::Warning, fault.place, message)
-            .help(format!(
-                "name the Flink version for which the job is built in each `image` or `FROM` of the cluster, for example flink:{}",
-                job_version.as_deref().unwrap_or("1.20")
-            ));
+            .help(help_text(subject, job_version.as_deref().unwrap_or("1.20")));
+    }
+}
+
+fn help_text(subject: &Subject<'_>, job_version: &str) -> String {
+    /// What the start script in apache/flink-docker knows, each with the first version that has it.
+    const FEATURES: [(&str, &str); 2] = [("standalone-job", "1.10"), ("FLINK_PROPERTIES", "1.8")];
+    const PLACES: &str = "in each `image` or `FROM` of the cluster";
+
+    let missing = FEATURES.into_iter().find(|(feature, since)| {
+        NamedVersion::read(job_version) < NamedVersion::read(since)
+            && subject.source.text.contains(feature)
+    });
+    match missing {
+        Some((feature, _)) => format!(
+            "the image of Flink {job_version} does not know `{feature}`: build the job for a later Flink 1, and name that version {PLACES}"
+        ),
+        None => format!(
+            "name the Flink version for which the job is built {PLACES}, for example flink:{job_version}"
+        ),
     }
 }

@@ -49,7 +49,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             FaultKind::FailingBuild(fault) => image_message_and_help(fault, "Docker"),
             FaultKind::UnpublishedConnector { jar } => (
                 format!("Maven Central has no {jar}: the download fails"),
-                "use a version of the form CONNECTOR-FLINK, such as 3.2.0-1.19; https://flink.apache.org/downloads/ lists them".to_owned(),
+                "use a version of the form CONNECTOR-FLINK that ends with your Flink version; https://flink.apache.org/downloads/ lists them for each connector".to_owned(),
             ),
             FaultKind::ArchivedRelease { release, .. } => (
                 format!("Flink {release} has been replaced, and Apache removes such releases from its mirrors: the download then fails"),

@@ -100,9 +100,10 @@ pub(super) fn report_unused_config_map(subject: &Subject<'_>, findings: &mut Fin
             let message = format!(
                 "no pod mounts the ConfigMap `{name}`: `{option}` and its other options do not reach Flink"
             );
+            // A mount would hide the image's memory sizes, its address of the JobManager and its log files.
             findings
                 .at(Severity::Warning, fault.place, message)
-                .help("mount it at /opt/flink/conf, or move the options that you need into `FLINK_PROPERTIES`");
+                .help("move the options that you need into `FLINK_PROPERTIES` of the JobManager and the TaskManagers");
         }
     }
 }

@@ -277,3 +277,90 @@ fn a_misplaced_file_must_be_fit_for_the_right_place() {
         assert!(report.contains(advised), "{report}");
     }
 }
+
+#[test]
+fn another_name_is_advised_only_for_a_file_that_flink_can_start_with() {
+    let compose = "services:\n  wren:\n    image: flink:2.0.0-java11\n    command: jobmanager\n    \
+        volumes: ['./flink-conf.yaml:/opt/flink/conf/flink-conf.yaml']\n";
+    let sizes = "jobmanager.memory.process.size: 2g\ntaskmanager.memory.process.size: 2g\n";
+
+    for (file, advised) in [
+        (sizes, "fctl config migrate"),
+        ("parallelism.default: 2\n", "lacks a memory size"),
+    ] {
+        let directory = repository(&[GIT, ("compose.yaml", compose), ("flink-conf.yaml", file)]);
+        let report = validate(directory.path(), &["--select", "CF013", "-r", "."]).stdout;
+        assert!(report.contains(advised), "{report}");
+    }
+}
+
+#[test]
+fn the_help_for_the_variable_fits_the_form_of_its_neighbours() {
+    let compose = |environment: &str| {
+        let environment = environment.replace('\n', "\n      ");
+        format!(
+            "services:\n  wren:\n    image: flink:1.18.1\n    command: jobmanager\n    environment: {environment}\n"
+        )
+    };
+    let in_list = "\n- |\n  FLINK_PROPERTIES=rest.port: 8082\n  parallelism.default: 2";
+
+    for (rule, wrong, advised, corrected) in [
+        (
+            "CF018",
+            "\n-\n  FLINK_PROPERTIES=rest.port: 8082",
+            "`- |`",
+            in_list,
+        ),
+        (
+            "CF018",
+            "[A=b, FLINK_PROPERTIES=rest.port: 8082]",
+            "the entry in double quotes",
+            "[A=b, \"FLINK_PROPERTIES=rest.port: 8082\"]",
+        ),
+        (
+            "CF018",
+            "{FLINK_PROPERTIES: {rest.port: 8082}}",
+            "the value in double quotes",
+            "{FLINK_PROPERTIES: \"rest.port: 8082\"}",
+        ),
+        (
+            "CF018",
+            "\nFLINK_PROPERTIES:\n  rest.port: 8082",
+            "`FLINK_PROPERTIES: |`",
+            "\nFLINK_PROPERTIES: |\n  rest.port: 8082",
+        ),
+        (
+            "CF016",
+            "\n- \"FLINK_PROPERTIES=rest.port: 8082\n  parallelism.default: 2\"",
+            "below a `|`",
+            in_list,
+        ),
+    ] {
+        let help = first_help(rule, "compose.yaml", &compose(wrong));
+        assert!(help.contains(advised), "{wrong}: {help}");
+        assert!(in_compose(rule, &compose(corrected), &[]).is_empty());
+    }
+}
+
+#[test]
+fn help_with_hdfs_names_the_jars_of_hadoop() {
+    let names_jars = |other: &str| {
+        let file = format!(
+            "high-availability: zookeeper\nhigh-availability.storageDir: file:///a\n{other}\n"
+        );
+        first_help("HA007", "flink-conf.yaml", &file).contains("HADOOP_CLASSPATH")
+    };
+    assert!(names_jars(""));
+    assert!(!names_jars("state.checkpoints.dir: hdfs:///b"));
+}
+
+#[test]
+fn an_unused_config_map_is_not_advised_as_a_volume() {
+    let map = config_map("execution.checkpointing.interval: 1min");
+    let leader = pod("leader", "flink:1.18.1", "args: [jobmanager]");
+    let directory = repository(&[GIT, ("wren.yaml", &map), ("leader.yaml", &leader)]);
+
+    let report = validate(directory.path(), &["--select", "CF013", "wren.yaml"]).json();
+    let help = report["diagnostics"][0]["help"].as_str().expect("a help");
+    assert!(help.starts_with("move the options"), "{help}");
+}

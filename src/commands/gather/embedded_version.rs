@@ -16,7 +16,7 @@ pub(super) const LATEST_IMAGE: &str =
     "the latest image of Flink, which is version 2 by now, and reads only config.yaml";
 
 /// What to do then.
-pub(super) const NAME_A_VERSION: &str = "name the version of the image that your jobs need, for example flink:1.20; or rename the file to `config.yaml`, in the volumes too, and validate it again: Flink 2 has other options";
+pub(super) const NAME_A_VERSION: &str = "name the version of the image that your jobs need, for example flink:1.20; or rename the file to `config.yaml`, in the volumes too, add `env.java.opts.all` from the image's file, and validate it again: Flink 2 has other options";
 
 /// The first Flink version that reads a configuration of this form in the newer way.
 pub(super) fn first_newer_version(form: Form) -> Version {

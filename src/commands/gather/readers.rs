@@ -5,7 +5,7 @@ use super::containers::{
 };
 use super::embedded_version::{LATEST_IMAGE, NAME_A_VERSION};
 use super::files_around::may_be_merged;
-use super::mount_advice::how_to_use_text;
+use super::mount_advice::{how_to_use_text, use_variable_text};
 use super::one_sided_file::one_sided_option;
 use super::s3_server::missing_s3_option;
 use super::service_directories::{unshared_directory, unwritable_directories};
@@ -247,7 +247,7 @@ impl FileReaders {
         if let (Some(reader), FileRole::Ignored { fatal: true, .. }) =
             (self.readers.first(), &choice.role)
         {
-            choice.role = reader.unread_name(choice);
+            choice.role = reader.unread_name(choice, bytes);
         } else if let (Some(reader), []) = (self.misplaced.first(), &self.readers[..]) {
             choice.role = reader.unread_place(choice, bytes);
         } else if let Some(reader) = self.latest_image()
@@ -422,7 +422,7 @@ impl FileReader {
     }
 
     /// The container has the file under a name that its Flink version does not read.
-    fn unread_name(&self, choice: &Choice) -> FileRole {
+    fn unread_name(&self, choice: &Choice, bytes: &[u8]) -> FileRole {
         let version = choice.version;
         let (read_name, advice) = if choice.reader == Reader::Legacy {
             (
@@ -440,13 +440,21 @@ impl FileReader {
             .path
             .rsplit_once('/')
             .map_or("", |(directory, _)| directory);
+
+        let config = config::read(&decode::decode(bytes, choice.reader), choice.reader);
+        let help = match use_variable_text(&self.container, &config, version) {
+            Some(use_variable) => {
+                format!("{use_variable}; do not give the container the file or its directory")
+            }
+            None => format!("{advice}, and give it to the container as `{directory}/{read_name}`"),
+        };
         FileRole::Misplaced {
             reason: format!(
                 "{} for Flink {version}, which reads only {read_name}{}",
                 self.given_text(),
                 self.consequence(version)
             ),
-            help: format!("{advice}, and give it to the container as `{directory}/{read_name}`"),
+            help,
         }
     }
 
