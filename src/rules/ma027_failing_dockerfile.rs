@@ -1,7 +1,7 @@
 //! MA027: a Dockerfile for Flink cannot be built as it is written.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, ImageFault, ImageVersion};
+use crate::config::manifest::{FaultKind, ImageFault, ImageVersion, SQL_JDBC};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -14,7 +14,8 @@ pub(super) static RULE: Rule = Rule {
 The last stage of each Dockerfile that you name, or that `--recursive` finds:
 
 - It downloads a connector from Maven Central in a version that does not exist. Kafka's connector has had versions of its own
-  since Flink 1.18, and those for JDBC, Elasticsearch and several others since 1.17.
+  since Flink 1.18, and those for JDBC, Elasticsearch and several others since 1.17. The JDBC connector has no artifact
+  `flink-sql-connector-jdbc`.
 - It calls apt as the user `flink`. From Flink 2.2 on, and so with `latest`, that is the user of the image itself.
 - It calls `pip install` for the Python of Ubuntu. From Flink 2.2 on, the images have Ubuntu 24.04, where pip then fails with
   `externally-managed-environment`.
@@ -49,7 +50,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             FaultKind::FailingBuild(fault) => image_message_and_help(fault, "Docker"),
             FaultKind::UnpublishedConnector { jar } => (
                 format!("Maven Central has no {jar}: the download fails"),
-                "use a version of the form CONNECTOR-FLINK that ends with your Flink version; https://flink.apache.org/downloads/ lists them for each connector".to_owned(),
+                published_connector_text(jar),
             ),
             FaultKind::ArchivedRelease { release, .. } => (
                 format!("Flink {release} has been replaced, and Apache removes such releases from its mirrors: the download then fails"),
@@ -72,6 +73,18 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .at(Severity::Warning, fault.place, message)
             .help(version_hint_text(&fault.kind).to_owned() + &help);
     }
+}
+
+/// "use a version of the form CONNECTOR-FLINK that ..."
+fn published_connector_text(jar: &str) -> String {
+    let artifact = if jar.starts_with(SQL_JDBC) {
+        "flink-connector-jdbc (for Flink 2: its parts `-core` and that of your database) in "
+    } else {
+        ""
+    };
+    format!(
+        "use {artifact}a version of the form CONNECTOR-FLINK that ends with your Flink version; https://flink.apache.org/downloads/ lists them for each connector"
+    )
 }
 
 /// The beginning of the help for a base such as `flink:latest`. The Dockerfile probably worked with an older one.

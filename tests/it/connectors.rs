@@ -97,3 +97,15 @@ fn the_libraries_of_the_system_bring_no_connector() {
     assert_eq!(check("ENV JAVA_HOME=/usr/lib/jvm/11"), WARNING);
     assert_eq!(check("RUN cp /usr/local/lib/more/* lib"), NONE);
 }
+
+#[test]
+fn jdbc_has_no_jar_for_sql() {
+    for version in ["3.2.0-1.19", "1.19.1"] {
+        let jar = format!("flink-sql-connector-jdbc-{version}.jar");
+        let text = dockerfile("1.19.1", &[&jar])
+            .replace("repo.example", "repo1.maven.org/maven2/org/apache/flink");
+
+        let help = first_help("MA027", "Dockerfile", &text);
+        assert!(help.starts_with("use flink-connector-jdbc"), "{help}");
+    }
+}

@@ -46,14 +46,15 @@ fn fault_of_url(url: &str) -> Option<FaultKind> {
 
 /// `server` is the host, with the path in front of `/flink`.
 fn is_mirror(server: &str) -> bool {
-    /// Servers with these texts can keep old files: archives, and the caches of companies.
-    const KEEPING_TEXTS: [&str; 11] = [
+    /// Servers with these texts can lead to old files: archives, `closer.lua`, and the caches of companies.
+    const KEEPING_TEXTS: [&str; 12] = [
         ".local",
         ":",
         "@",
         "amazonaws",
         "archive",
         "artifactory",
+        "closer",
         "corp",
         "huawei",
         "intern",
@@ -61,9 +62,16 @@ fn is_mirror(server: &str) -> bool {
         "repo",
     ];
 
-    let is_public_mirror = server.starts_with("apache.") && !server.starts_with("apache.org")
-        || server.contains("mirror") && server.contains("apache") && !server.contains("closer");
+    if ["dlcdn.apache.org", "downloads.apache.org"].contains(&server) {
+        return true;
+    }
     let is_ip_address = server.starts_with(|c: char| c.is_ascii_digit());
-    ["dlcdn.apache.org", "downloads.apache.org"].contains(&server)
-        || is_public_mirror && !is_ip_address && !contains_any(server, &KEEPING_TEXTS)
+    if is_ip_address || contains_any(server, &KEEPING_TEXTS) {
+        return false;
+    }
+
+    // Mirrors have names such as `apache.example.edu` and `mirrors.example.edu/apache`.
+    let is_named_apache = server.starts_with("apache.") && !server.starts_with("apache.org");
+    let is_named_mirror = server.contains("mirror") && server.contains("apache");
+    is_named_apache || is_named_mirror
 }

@@ -26,6 +26,9 @@ const MOVED_CONNECTORS: [(&str, (u32, u32)); 9] = [
     ("rabbitmq", (1, 16)),
 ];
 
+/// People expect this artifact, but apache/flink-connector-jdbc has never had it (checked up to 4.1.0).
+pub const SQL_JDBC: &str = "flink-sql-connector-jdbc";
+
 /// `image` is what the Dockerfile with this text builds. If its base is no image of the Flink
 /// project, only the download of Flink is checked. `None` if there is no such download either.
 pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Option<Vec<ContainerFault>> {
@@ -69,10 +72,12 @@ fn unpublished_connectors(image: &BuiltImage) -> Vec<FaultKind> {
         let mut of_connector = jars.iter().filter(|jar| jar.contains(&artifact));
         let first = of_connector.clone().next()?;
         // A second download can be the fallback for the first.
-        let is_too_new =
-            |jar: &&str| flink_release(jar, &artifact).is_some_and(|release| release > last);
+        let is_unpublished = |jar: &&str| match flink_release(jar, &artifact) {
+            Some(release) => release > last,
+            None => jar.starts_with(SQL_JDBC),
+        };
         of_connector
-            .all(is_too_new)
+            .all(is_unpublished)
             .then(|| FaultKind::UnpublishedConnector {
                 jar: (*first).to_owned(),
             })

@@ -111,7 +111,7 @@ pub use container_fault::{
 };
 pub use container_user::ContainerUser;
 pub use derived_image::DerivedImage;
-pub use dockerfile_faults::dockerfile_faults;
+pub use dockerfile_faults::{SQL_JDBC, dockerfile_faults};
 pub use embedded_config::{EmbeddedConfig, EnvFile, Form, Manifest};
 pub use env_file::{EnvFileConfig, ImageVariables, first_secret, read_env_file};
 pub use fields::{Correction, UnknownField};
