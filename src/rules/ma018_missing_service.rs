@@ -28,6 +28,9 @@ If no Service at all leads to the JobManager's RPC port, that is a warning, unle
 Service or a script runs `kubectl expose`. The rule also reports a Service that the API server refuses: one of several ports
 has no name, or a `nodePort` does not fit the type. It warns of a Service for port 8081 that selects TaskManagers, too.
 
+It also warns of TaskManagers with `hostNetwork: true` and without `dnsPolicy: ClusterFirstWithHostNet`, or with
+`dnsPolicy: Default`. They use the name servers of their nodes, and fctl cannot see whether those know the Services.
+
 The Services are those in the same file, in the files of the same directory, and in the resources of its
 `kustomization.yaml`. If these are only a part of a cluster, the directories above, beside and below count, too.
 The rule is silent if no JobManager is among them, or if a template, a name prefix or a patch
@@ -78,10 +81,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 }
         );
         // Flux and Argo CD can move the objects into another namespace, and a Service can come from
-        // another repository.
+        // another repository. A node can forward names to the cluster.
         let is_unsure = matches!(
             service_fault,
-            ServiceFault::OtherNamespace { .. } | ServiceFault::NoServiceAtAll { .. }
+            ServiceFault::OtherNamespace { .. }
+                | ServiceFault::NoServiceAtAll { .. }
+                | ServiceFault::DnsOfNode { .. }
         );
         let only_clients = matches!(service_fault, ServiceFault::SelectsTaskManagers { .. });
         let severity = if only_jars || only_clients || is_unsure {
@@ -114,6 +119,9 @@ fn message_text(fault: &ServiceFault) -> String {
             ..
         } => format!(
             "the address names the namespace `{called}`, but the Service {service} is in `{existing}`: the TaskManagers do not find the JobManager"
+        ),
+        ServiceFault::DnsOfNode { called } => format!(
+            "the TaskManagers use the name servers of their nodes: unless those know the Service `{called}`, no TaskManager registers"
         ),
         ServiceFault::SelectsNothing { service } => format!(
             "the Service {service} selects no pod of the JobManager: no TaskManager registers"
@@ -151,6 +159,9 @@ fn help_text(subject: &Subject<'_>, fault: &ServiceFault) -> String {
             called, existing, ..
         } => {
             format!("write `.{existing}.svc` instead of `.{called}.svc` in the address")
+        }
+        ServiceFault::DnsOfNode { .. } => {
+            "set `dnsPolicy: ClusterFirstWithHostNet` in the pods of the JobManager and the TaskManagers".to_owned()
         }
         ServiceFault::SelectsNothing { .. } => {
             "copy the labels of the JobManager's pod into the `selector` of the Service".to_owned()

@@ -500,3 +500,30 @@ fn only_presto_accepts_a_path_without_a_bucket() {
         }
     }
 }
+
+#[test]
+fn the_name_servers_of_a_node_do_not_know_services() {
+    const SERVICE: &str = "apiVersion: v1\nkind: Service\nmetadata: {name: leader}\n\
+        spec: {clusterIP: None, selector: {role: leader}}\n";
+    let check = |address: &str, fields: &str| {
+        let start = format!("args: [taskmanager, '-Djobmanager.rpc.address={address}']");
+        let leader = pod("leader", "flink:1.18.1", "args: [jobmanager]");
+        let worker = pod("worker", "flink:1.18.1", &start);
+        in_manifest("MA018", &format!("{SERVICE}{leader}{worker}  {fields}\n"))
+    };
+
+    assert_eq!(check("leader", "hostNetwork: true"), ["warning"]);
+    assert_eq!(check("leader", "dnsPolicy: Default"), ["warning"]);
+
+    assert_eq!(check("leader", ""), NONE);
+    assert_eq!(check("node-7", "hostNetwork: true"), NONE);
+    for cure in [
+        "dnsPolicy: ClusterFirstWithHostNet",
+        "hostAliases: [{ip: 192.0.2.1, hostnames: [leader]}]",
+    ] {
+        assert_eq!(
+            check("leader", &format!("hostNetwork: true\n  {cure}")),
+            NONE
+        );
+    }
+}

@@ -432,6 +432,8 @@ pub enum ServiceFault {
         called: String,
         existing: String,
     },
+    /// The TaskManagers ask the name servers of their nodes for the Service `called`.
+    DnsOfNode { called: String },
     /// The Service selects no pod of the JobManager.
     SelectsNothing { service: String },
     /// The Service for the REST API selects the pods of TaskManagers, too.

@@ -68,6 +68,7 @@ mod placed_text;
 mod plain_jars;
 mod plugin_jar;
 mod pod_container;
+mod pod_network;
 mod port_name;
 mod probe;
 mod process;

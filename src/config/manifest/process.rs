@@ -79,6 +79,8 @@ pub struct FlinkProcess {
     pub job_class: Option<String>,
     /// True if the process can have other names than those of Services.
     pub(super) uses_host_network: bool,
+    /// True if the pod looks up names only as its node does.
+    pub(super) uses_dns_of_node: bool,
     /// True for a TaskManager whose start script writes its own host into `jobmanager.rpc.address`, if
     /// no later option replaces it.
     pub calls_itself: bool,

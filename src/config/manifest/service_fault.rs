@@ -112,6 +112,10 @@ impl<'a> VisibleNetwork<'a> {
             return Some(fault);
         }
 
+        if let Some(fault) = self.dns_of_node(object, process, config) {
+            return Some(fault);
+        }
+
         let call = read_call(object, process, config)?;
         let job_managers: Vec<&Pod> = self
             .pods()
@@ -221,6 +225,25 @@ impl<'a> VisibleNetwork<'a> {
             existing: service.name.namespace.clone()?,
         };
         Some(fault_at(fault, address.span))
+    }
+
+    /// Reports a TaskManager that calls a Service, but does not ask the cluster for its address.
+    fn dns_of_node(
+        &self,
+        object: &Object,
+        process: &FlinkProcess,
+        config: Option<&Config>,
+    ) -> Option<ContainerFault> {
+        if !process.uses_dns_of_node || !calls_address(object, process, config) {
+            return None;
+        }
+
+        let address = called_address(object, process, config)?;
+        let called = service_name(&address.text, object)?.name;
+        let is_service = self
+            .services()
+            .any(|(_, service)| service.name.name == called);
+        is_service.then(|| fault_at(ServiceFault::DnsOfNode { called }, address.span))
     }
 
     fn missing_service(&self, call: &Call, job_managers: &[&Pod]) -> Option<ServiceFault> {

@@ -9,6 +9,7 @@ use super::placed_text::PlacedText;
 use super::pod_container::{
     config_mount, has_signs_of_flink, meant_role, properties_source, statefun_arguments,
 };
+use super::pod_network::{uses_dns_of_node, uses_host_network};
 use super::probe::read_probes;
 use super::process::{
     ConfigSource, Disk, FlinkProcess, ImageMaker, ProcessMount, PropertiesSource,
@@ -43,7 +44,7 @@ pub(super) fn read_object<'a>(kind: &str, object: Part<'a>) -> Vec<(&'a str, Fli
 
     let pod = Pod {
         volumes: read_volumes(spec),
-        uses_host_network: spec.get("hostNetwork").and_then(Part::text) == Some("true"),
+        uses_host_network: uses_host_network(spec),
         has_one_host: has_one_host(spec),
         own_claims: own_claims(object),
         has_one_container: list(spec, "containers").count() == 1,
@@ -66,6 +67,7 @@ pub(super) fn read_object<'a>(kind: &str, object: Part<'a>) -> Vec<(&'a str, Fli
         process.replicas.clone_from(&replicas);
         process.service_account = account.map(str::to_owned);
         process.uses_host_network = pod.uses_host_network;
+        process.uses_dns_of_node = uses_dns_of_node(spec);
         process.has_own_localhost = pod.has_one_container
             && !pod.uses_host_network
             && !list(spec, "initContainers").any(|init| init.get("restartPolicy").is_some());
@@ -356,6 +358,7 @@ impl ContainerSetup<'_> {
             has_own_localhost: false,
             job_class: job_class(arguments),
             uses_host_network: false,
+            uses_dns_of_node: false,
             calls_itself: image_maker == ImageMaker::Flink
                 && role == Role::TaskManager
                 && self.variable("JOB_MANAGER_RPC_ADDRESS").is_none(),
