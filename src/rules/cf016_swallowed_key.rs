@@ -220,7 +220,7 @@ fn help_text(subject: &Subject<'_>, entry: &Entry, text: &str, option: &JoinedOp
     } else if text[option.gap.start..option.gap.end].contains("\\n") {
         format!("{own_line}: `\\n` is only a line break between double quotes")
     } else if is_scalar && !written.starts_with('|') {
-        "write the text below a `|`, without quotes and with one option on each line: elsewhere, YAML joins lines".to_owned()
+        "write the text in double quotes, with `\\n` between the options: YAML joins its lines to one".to_owned()
     } else if meant.is_empty() {
         own_line
     } else {

@@ -42,7 +42,7 @@ All. Compared with Docker Compose.",
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let notes = subject.config.notes.iter();
     for note in notes.filter(|note| note.kind == NoteKind::RefusedByCompose) {
-        let help = help_text(subject.source.slice(Span::new(0, note.span.start)));
+        let help = help_text(subject, note.span);
         findings
             .at(
                 Severity::Error,
@@ -53,8 +53,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 }
 
-/// How to write the variable so that it fits beside the other ones. `before` is the file up to the map.
-fn help_text(before: &str) -> &'static str {
+/// How to write the variable so that it fits beside the other ones.
+fn help_text(subject: &Subject<'_>, map: Span) -> &'static str {
+    let before = subject.source.slice(Span::new(0, map.start));
     let lines = before
         .lines()
         .rev()
@@ -69,7 +70,7 @@ fn help_text(before: &str) -> &'static str {
         "write `- |`, and below it `FLINK_PROPERTIES=` and each option on an indented line; delete this entry if another one sets the variable"
     } else if line.ends_with(['[', ',']) {
         r#"write the entry in double quotes, with `\n` between the options: "FLINK_PROPERTIES=key: value""#
-    } else if line.contains('{') {
+    } else if subject.source.slice(map).starts_with('{') {
         r#"write the value in double quotes, with `\n` between the options: FLINK_PROPERTIES: "key: value""#
     } else {
         "write `FLINK_PROPERTIES: |`, and one indented line for each option"

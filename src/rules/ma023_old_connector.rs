@@ -11,8 +11,8 @@ pub(super) static RULE: Rule = Rule {
     summary: "A container gets a connector that is too old for the Flink of its image: jobs that use it fail",
     explain: "\
 ## What it checks
-The jars that a Dockerfile downloads or copies into an image of the Flink project, and those that a compose file mounts into
-its `lib` one by one. The rule compares the version in the name of the jar with that of the image. `flink` without a tag and
+The jars that a Dockerfile downloads into an image of the Flink project, and those that are copied or mounted into its
+`lib` one by one. The rule compares the version in the name of the jar with that of the image. `flink` without a tag and
 `flink:latest` are Flink 2.
 
 It knows the connectors for Kafka, JDBC and Elasticsearch 7, and those of Flink CDC for MySQL and PostgreSQL. Flink CDC up

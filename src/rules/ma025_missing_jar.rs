@@ -21,7 +21,7 @@ Compose files, and the repository around them:
   The rule is silent if the image, a volume or a command can add a jar, or if a file of the repository names that jar.
 - A Dockerfile puts `flink-connector-kafka` into `lib`, and nothing adds `kafka-clients` there. A copy in the jar of the job
   does not help, because Flink loads the connector from `lib`.
-- A Dockerfile puts `flink-sql-connector-mysql-cdc` 3.1 or later into `lib`, and nothing adds the driver of MySQL.
+- A Dockerfile downloads `flink-sql-connector-mysql-cdc` 3.1 to 3.5 into `lib`, and nothing adds the driver of MySQL.
 - `FLINK_PROPERTIES` has `-javaagent` with a file that no volume brings. This is an error: the JVM does not start.
 
 ## Why it matters

@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
 The last stage of each Dockerfile that you name, or that `--recursive` finds:
 
 - It downloads a connector from Maven Central in a version that does not exist. Kafka's connector has had versions of its own
-  since Flink 1.18, and those for JDBC, Elasticsearch and several others since 1.17. The JDBC connector has no artifact
+  since Flink 1.18, and those for JDBC, Elasticsearch and several others since 1.17. Those versions have no artifact
   `flink-sql-connector-jdbc`.
 - It calls apt as the user `flink`. From Flink 2.2 on, and so with `latest`, that is the user of the image itself.
 - It calls `pip install` for the Python of Ubuntu. From Flink 2.2 on, the images have Ubuntu 24.04, where pip then fails with

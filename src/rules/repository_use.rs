@@ -116,7 +116,7 @@ impl RepositoryUse {
     pub fn add_file(&mut self, name: &str, text: &str) {
         let name = name.to_ascii_lowercase();
         let extension = name.rsplit_once('.').map_or("", |(_, end)| end);
-        let is_page = extension.eq_ignore_ascii_case("md");
+        let is_page = extension == "md";
         let is_comment = |line: &&str| !is_page && line.trim_start().starts_with('#');
         let lines: Vec<&str> = text.lines().filter(|line| !is_comment(line)).collect();
         let text = lines.join("\n").to_ascii_lowercase();

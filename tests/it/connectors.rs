@@ -109,3 +109,34 @@ fn jdbc_has_no_jar_for_sql() {
         assert!(help.starts_with("use flink-connector-jdbc"), "{help}");
     }
 }
+
+#[test]
+fn an_old_connector_hides_no_other_fault() {
+    let both = dockerfile("2.0.0", &[OLD_JDBC, "flink-connector-kafka-4.0.1-2.0.jar"]);
+    assert_eq!(in_image("MA023", &both), WARNING);
+    assert_eq!(in_image("MA025", &both), WARNING);
+
+    assert_eq!(in_image("MA025", &dockerfile("2.0.0", &[MYSQL_CDC])), NONE);
+}
+
+#[test]
+fn the_jar_of_a_job_is_no_connector() {
+    let job =
+        "FROM flink:2.0.0\nCOPY target/flink-connector-kafka-demo-1.0.jar /opt/flink/usrlib/\n";
+    assert_eq!(in_image("MA023", job), NONE);
+}
+
+#[test]
+fn a_command_can_copy_the_driver() {
+    let image = dockerfile("1.20.1", &[MYSQL_CDC]);
+    let copy = "cp /jars/* /opt/flink/lib";
+    assert_eq!(in_image("MA025", &format!("{image}RUN {copy}\n")), NONE);
+
+    let compose = built(&format!(
+        "entrypoint: [sh, -c, '{copy}; /docker-entrypoint.sh $$0']"
+    ));
+    assert_eq!(
+        in_compose("MA025", &compose, &[("Dockerfile", &image)]),
+        NONE
+    );
+}

@@ -505,12 +505,13 @@ fn only_presto_accepts_a_path_without_a_bucket() {
 fn the_name_servers_of_a_node_do_not_know_services() {
     const SERVICE: &str = "apiVersion: v1\nkind: Service\nmetadata: {name: leader}\n\
         spec: {clusterIP: None, selector: {role: leader}}\n";
-    let check = |address: &str, fields: &str| {
+    let manifest = |address: &str, fields: &str| {
         let start = format!("args: [taskmanager, '-Djobmanager.rpc.address={address}']");
         let leader = pod("leader", "flink:1.18.1", "args: [jobmanager]");
         let worker = pod("worker", "flink:1.18.1", &start);
-        in_manifest("MA018", &format!("{SERVICE}{leader}{worker}  {fields}\n"))
+        format!("{SERVICE}{leader}{worker}  {fields}\n")
     };
+    let check = |address: &str, fields: &str| in_manifest("MA018", &manifest(address, fields));
 
     assert_eq!(check("leader", "hostNetwork: true"), ["warning"]);
     assert_eq!(check("leader", "dnsPolicy: Default"), ["warning"]);
@@ -526,4 +527,18 @@ fn the_name_servers_of_a_node_do_not_know_services() {
             NONE
         );
     }
+
+    let on_node = manifest("leader", "dnsPolicy: Default");
+    let without_pod = on_node.replace("{role: leader}", "{role: other}");
+    assert_eq!(in_manifest("MA018", &without_pod), ["error"]);
+
+    let patch = "resources: [wren.yaml]\npatches:\n- target: {kind: Pod}\n  \
+        patch: '[{op: add, path: /spec/dnsPolicy, value: ClusterFirst}]'\n";
+    assert_eq!(
+        severities(
+            "MA018",
+            &[GIT, ("wren.yaml", &on_node), ("kustomization.yaml", patch)]
+        ),
+        NONE
+    );
 }

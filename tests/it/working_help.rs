@@ -319,7 +319,7 @@ fn the_help_for_the_variable_fits_the_form_of_its_neighbours() {
         ),
         (
             "CF018",
-            "{FLINK_PROPERTIES: {rest.port: 8082}}",
+            "{\nFLINK_PROPERTIES: {rest.port: 8082}}",
             "the value in double quotes",
             "{FLINK_PROPERTIES: \"rest.port: 8082\"}",
         ),
@@ -332,8 +332,8 @@ fn the_help_for_the_variable_fits_the_form_of_its_neighbours() {
         (
             "CF016",
             "\n- \"FLINK_PROPERTIES=rest.port: 8082\n  parallelism.default: 2\"",
-            "below a `|`",
-            in_list,
+            "`\\n` between",
+            "\n- \"FLINK_PROPERTIES=rest.port: 8082\\n\n  parallelism.default: 2\"",
         ),
     ] {
         let help = first_help(rule, "compose.yaml", &compose(wrong));
@@ -363,4 +363,18 @@ fn an_unused_config_map_is_not_advised_as_a_volume() {
     let report = validate(directory.path(), &["--select", "CF013", "wren.yaml"]).json();
     let help = report["diagnostics"][0]["help"].as_str().expect("a help");
     assert!(help.starts_with("move the options"), "{help}");
+}
+
+#[test]
+fn a_mounted_directory_gets_the_file_of_the_image() {
+    let compose =
+        with_options("", "volumes: ['./conf:/opt/flink/conf']").replace("1.18.1", "2.0.0");
+    let file = ("conf/flink-conf.yaml", "parallelism.default: 2\n");
+    let directory = repository(&[GIT, ("compose.yaml", &compose), file]);
+
+    let report = validate(directory.path(), &["--select", "CF013", "-r", "."]).stdout;
+    assert!(
+        report.contains("copy the `config.yaml` of the image"),
+        "{report}"
+    );
 }

@@ -139,6 +139,12 @@ pub(super) struct MountedFile {
     pub(super) is_copy: bool,
 }
 
+impl MountedFile {
+    pub(super) const fn is_in_mounted_directory(&self) -> bool {
+        !self.is_mount && !self.is_copy
+    }
+}
+
 /// What one directory describes.
 #[derive(Debug, Default)]
 pub(super) struct DirectoryContainers {

@@ -11,7 +11,7 @@ use crate::cli::shared::TargetArgs;
 use crate::config::decode::{self, Encoding};
 use crate::config::manifest::{
     self, ContainerFault, EmbeddedConfig, FaultKind, Form, Manifest, OperatorDefaults,
-    build_failure,
+    build_failures,
 };
 use crate::config::{self, Config, Note, NoteKind, Reader, Source};
 use crate::error::Error;
@@ -209,7 +209,7 @@ fn add_own_image(manifest: &Path, bounds: &Bounds, target: &mut Target) {
         return;
     };
 
-    let fault = build_failure(&built).filter(|kind| {
+    let fault = build_failures(&built).into_iter().find(|kind| {
         matches!(
             kind,
             FaultKind::AbsentPlugin { .. } | FaultKind::OldConnector { .. }

@@ -11,7 +11,7 @@ use super::unexplained_copy::unexplained_copy;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::manifest::{
     ContainerFault, DerivedImage, FaultKind, ImageFault, ImageVersion, Refusal, WorkloadFault,
-    build_failure, file_name, rpc_generation, shell_in_copy,
+    build_failures, file_name, rpc_generation, shell_in_copy,
 };
 use crate::io::{Bounds, ConfigFile};
 
@@ -26,64 +26,86 @@ pub(super) fn check_builds(
             faults.push(fault);
             continue;
         };
-        let container = find_service(file, service);
-        let Some(kind) = container.and_then(|container| {
-            failure(&container, &file.bounds)
-                .or_else(|| old_job(file, &container))
-                .or_else(|| other_package(&container, &file.bounds).map(FaultKind::from))
-                .or_else(|| unexplained_copy(file, &container).map(FaultKind::from))
-        }) else {
+        let Some(container) = find_service(file, service) else {
             continue;
         };
-        // Another compose file can name another Dockerfile.
-        if matches!(
-            kind,
-            FaultKind::RefusedFile(Refusal::Image(
-                ImageFault::MissingDockerfile { .. }
-                    | ImageFault::NoBase { .. }
-                    | ImageFault::UnexplainedCopy { .. }
-            ))
-        ) && is_merged()
-        {
-            continue;
-        }
 
-        match faults.iter_mut().find(|known| known.kind == kind) {
-            Some(known) if known.place == fault.place => {}
-            Some(known) => known.other_places.push(fault.place),
-            None => faults.push(ContainerFault { kind, ..fault }),
+        for kind in faults_of_build(file, &container) {
+            if depends_on_dockerfile_name(&kind) && is_merged() {
+                continue;
+            }
+            match faults.iter_mut().find(|known| known.kind == kind) {
+                Some(known) if known.place == fault.place => {}
+                Some(known) => known.other_places.push(fault.place),
+                None => faults.push(ContainerFault {
+                    kind,
+                    ..fault.clone()
+                }),
+            }
         }
     }
 }
 
-fn failure(container: &DescribedContainer, bounds: &Bounds) -> Option<FaultKind> {
+/// True for a fault that another compose file can remove by naming another Dockerfile.
+const fn depends_on_dockerfile_name(fault: &FaultKind) -> bool {
+    matches!(
+        fault,
+        FaultKind::RefusedFile(Refusal::Image(
+            ImageFault::MissingDockerfile { .. }
+                | ImageFault::NoBase { .. }
+                | ImageFault::UnexplainedCopy { .. }
+        ))
+    )
+}
+
+/// The first fault of a build, and its connectors for Flink 1.
+fn faults_of_build(file: &ConfigFile, container: &DescribedContainer) -> Vec<FaultKind> {
+    let bounds = &file.bounds;
     let refusal = missing_dockerfile(container, bounds)
         .or_else(|| missing_base(container, bounds))
         .or_else(|| shell_in_copy(container.built_image.as_ref()?))
         .or_else(|| missing_copy(container, bounds));
-    let build = container.build.as_ref();
-    let has_unknown_args = build.is_some_and(|build| build.has_unknown_args);
-    refusal.map(FaultKind::from).or_else(|| {
-        let image = container.built_image.as_ref()?;
-        // An argument can change the version of the base and the names of jars.
-        let failure = build_failure(image).filter(|kind| !may_be_cured_by_volume(kind, container));
-        failure.filter(|kind| {
-            !has_unknown_args
-                || matches!(
-                    kind,
-                    FaultKind::RefusedFile(Refusal::Image(ImageFault::ExistingUser { .. }))
-                )
-        })
+    if let Some(refusal) = refusal {
+        return vec![refusal.into()];
+    }
+
+    let (old_connectors, others): (Vec<_>, Vec<_>) =
+        faults_of_steps(container).partition(|kind| matches!(kind, FaultKind::OldConnector { .. }));
+    let first = others
+        .into_iter()
+        .next()
+        // An old job has the same cause as an old connector.
+        .or_else(|| old_job(file, container).filter(|_| old_connectors.is_empty()))
+        .or_else(|| other_package(container, bounds).map(FaultKind::from))
+        .or_else(|| unexplained_copy(file, container).map(FaultKind::from));
+    first.into_iter().chain(old_connectors).collect()
+}
+
+/// The faults that the Dockerfile shows by itself, and that the compose file cannot remove.
+fn faults_of_steps(container: &DescribedContainer) -> impl Iterator<Item = FaultKind> {
+    // An argument can change the version of the base and the names of jars.
+    let has_unknown_args = container
+        .build
+        .as_ref()
+        .is_some_and(|build| build.has_unknown_args);
+
+    let faults = container.built_image.iter().flat_map(build_failures);
+    faults.filter_map(move |kind| match kind {
+        FaultKind::FailingBuild(fault @ ImageFault::ExistingUser { .. }) => Some(fault.into()),
+        _ if has_unknown_args || may_get_library(&kind, container) => None,
+        FaultKind::FailingBuild(fault) => Some(fault.into()),
+        other => Some(other),
     })
 }
 
-/// True if a connector lacks a library that a volume can bring.
-fn may_be_cured_by_volume(fault: &FaultKind, container: &DescribedContainer) -> bool {
-    let mut targets = container.volumes.iter().map(|volume| &volume.target);
+/// True if a connector lacks a library that a volume or the command can bring.
+fn may_get_library(fault: &FaultKind, container: &DescribedContainer) -> bool {
+    let targets = container.volumes.iter().map(|volume| &volume.target);
+    let mut texts = targets.chain(&container.variables.command);
     matches!(
         fault,
         FaultKind::OldGuava { .. } | FaultKind::ThinConnector { .. }
-    ) && targets.any(|target| target.contains("/flink/lib"))
+    ) && texts.any(|text| text.contains("/flink/lib"))
 }
 
 /// Reports a JobManager whose Dockerfile has a base without a version, if a job needs Flink 1.

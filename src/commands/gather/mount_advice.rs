@@ -1,6 +1,6 @@
 //! Says how the options of a file can reach a container, so that Flink still starts.
 
-use super::containers::{DescribedContainer, ImageOrigin, config_names};
+use super::containers::{DescribedContainer, ImageOrigin, MountedFile, config_names};
 use crate::config::manifest::contains_any;
 use crate::config::{Config, Entry};
 use crate::flink::target::Deployment;
@@ -26,8 +26,38 @@ pub(super) fn how_to_use_text(
     )
 }
 
+/// "write the options into a `config.yaml` ...", for a file with a name that this version does not read.
+pub(super) fn how_to_rename_text(
+    container: &DescribedContainer,
+    file: &MountedFile,
+    config: &Config,
+    version: Version,
+) -> String {
+    let read_name = config_names(version)[0];
+    if let Some(use_variable) = use_variable_text(container, config, version) {
+        // The container can need the other files of a mounted directory.
+        return if file.is_in_mounted_directory() {
+            format!(
+                "copy the `{read_name}` of the image into this directory, and move the options that you need into it"
+            )
+        } else {
+            format!("{use_variable}; do not give the file to the container")
+        };
+    }
+
+    let (directory, _) = file.path.rsplit_once('/').unwrap_or_default();
+    let command = if version >= Version::V2_0 {
+        " (`fctl config migrate` does that)"
+    } else {
+        ""
+    };
+    format!(
+        "write the options into a `{read_name}`{command}, and give it to the container as `{directory}/{read_name}`"
+    )
+}
+
 /// "set its options in `FLINK_PROPERTIES`, because ...". `None` if the file can replace that of the image.
-pub(super) fn use_variable_text(
+fn use_variable_text(
     container: &DescribedContainer,
     config: &Config,
     version: Version,

@@ -5,7 +5,7 @@ use super::containers::{
 };
 use super::embedded_version::{LATEST_IMAGE, NAME_A_VERSION};
 use super::files_around::may_be_merged;
-use super::mount_advice::{how_to_use_text, use_variable_text};
+use super::mount_advice::{how_to_rename_text, how_to_use_text};
 use super::one_sided_file::one_sided_option;
 use super::s3_server::missing_s3_option;
 use super::service_directories::{unshared_directory, unwritable_directories};
@@ -424,30 +424,10 @@ impl FileReader {
     /// The container has the file under a name that its Flink version does not read.
     fn unread_name(&self, choice: &Choice, bytes: &[u8]) -> FileRole {
         let version = choice.version;
-        let (read_name, advice) = if choice.reader == Reader::Legacy {
-            (
-                "config.yaml",
-                "write the options into a `config.yaml` (`fctl config migrate` does that)",
-            )
-        } else {
-            (
-                "flink-conf.yaml",
-                "write the options into a `flink-conf.yaml`",
-            )
-        };
-        let directory = self
-            .file
-            .path
-            .rsplit_once('/')
-            .map_or("", |(directory, _)| directory);
-
+        let read_name = config_names(version)[0];
         let config = config::read(&decode::decode(bytes, choice.reader), choice.reader);
-        let help = match use_variable_text(&self.container, &config, version) {
-            Some(use_variable) => {
-                format!("{use_variable}; do not give the container the file or its directory")
-            }
-            None => format!("{advice}, and give it to the container as `{directory}/{read_name}`"),
-        };
+        let help = how_to_rename_text(&self.container, &self.file, &config, version);
+
         FileRole::Misplaced {
             reason: format!(
                 "{} for Flink {version}, which reads only {read_name}{}",
@@ -461,8 +441,7 @@ impl FileReader {
     /// A mounted directory hides the `config.yaml` of the image, without which Flink 2 does not start. In
     /// older images, the start script writes the other file.
     fn consequence(&self, version: Version) -> &'static str {
-        let is_directory = !self.file.is_mount && !self.file.is_copy;
-        if is_directory && version >= Version::V2_0 {
+        if self.file.is_in_mounted_directory() && version >= Version::V2_0 {
             ", without which it does not start"
         } else {
             ""

@@ -53,6 +53,9 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         FaultKind::Service(ServiceFault::NoServiceAtAll { called }) => project
             .as_ref()
             .is_some_and(|project| !project.may_create_service(called)),
+        FaultKind::Service(ServiceFault::DnsOfNode { .. }) => !project
+            .as_ref()
+            .is_some_and(|project| project.may_patch_dns()),
         _ => true,
     };
     manifest.inner.retain_mut(|inner| {
@@ -161,6 +164,13 @@ impl Project {
             *last = Some((directory.to_owned(), Self::read(directory).map(Arc::new)));
         }
         last.as_ref()?.1.clone()
+    }
+
+    /// True if the project has patches, and a file names a way to reach the name servers of the cluster.
+    fn may_patch_dns(&self) -> bool {
+        let mentions = |words: &[&str]| self.texts().any(|text| contains_any(text, words));
+        mentions(&["patches", "kubectl patch"])
+            && mentions(&["ClusterFirst", "dnsConfig", "hostAliases"])
     }
 
     /// `None` if the project is too large.

@@ -2,7 +2,7 @@
 //! of its Dockerfile show it.
 
 use super::called_script::file_name;
-use super::connector_jars::{old_connector, thin_connector};
+use super::connector_jars::connector_faults;
 use super::container_fault::{FaultKind, ImageFault};
 use super::image::{ImageVersion, minor_release};
 use super::plugin_jar::{absent_copied_jar, exceeded_release};
@@ -11,20 +11,8 @@ use super::template::contains_any;
 use super::workload::image_maker;
 use crate::config::dockerfile::BuiltImage;
 
-/// Why a Dockerfile that is based on an image of the Flink project cannot be built, or gives an image
-/// whose jobs fail.
-pub fn build_failure(image: &BuiltImage) -> Option<FaultKind> {
-    build_failures(image)
-        .into_iter()
-        .next()
-        .map(|kind| match kind {
-            FaultKind::FailingBuild(fault) => fault.into(),
-            other => other,
-        })
-}
-
 /// Each reason why the build or the jobs of an image fail. Those that end the build come first.
-pub(super) fn build_failures(image: &BuiltImage) -> Vec<FaultKind> {
+pub fn build_failures(image: &BuiltImage) -> Vec<FaultKind> {
     let Some(base) = official_version(&image.base) else {
         return Vec::new();
     };
@@ -34,12 +22,11 @@ pub(super) fn build_failures(image: &BuiltImage) -> Vec<FaultKind> {
         missing_pip(image),
         shell_in_copy(image),
     ];
-    let of_jars = [
-        absent_jar(image, &base),
-        old_connector(image, &base).or_else(|| thin_connector(image)),
-    ];
     let refusals = refusals.into_iter().flatten().map(FaultKind::FailingBuild);
-    refusals.chain(of_jars.into_iter().flatten()).collect()
+    refusals
+        .chain(absent_jar(image, &base))
+        .chain(connector_faults(image, &base))
+        .collect()
 }
 
 /// Docker takes each word of a `COPY` for a path, also `||`.

@@ -11,7 +11,7 @@ use crate::config::dockerfile::BuiltImage;
 /// A part of the name of a connector's jars, and what fails on Flink 2 with a jar for Flink 1.
 const FAILING_USES: [(&str, &str); 5] = [
     ("connector-kafka", "use Kafka"),
-    ("connector-jdbc", "write with JDBC"),
+    ("flink-connector-jdbc", "write with JDBC"),
     (
         "connector-elasticsearch7",
         "write to Elasticsearch with SQL",
@@ -38,14 +38,31 @@ const NEED_OLD_GUAVA: [&str; 5] = [
     "kafka-3.0.0-1.17",
 ];
 
+/// What is wrong with the connectors that a Dockerfile adds to `base`.
+pub(super) fn connector_faults(image: &BuiltImage, base: &ImageVersion) -> Vec<FaultKind> {
+    match (old_connector(image, base), thin_connector(image)) {
+        // A jar that must be replaced needs no library.
+        (Some(old), Some(FaultKind::ThinConnector { jar, .. }))
+            if is_flink_2(base) && is_for_flink_1(&jar) =>
+        {
+            vec![old]
+        }
+        (old, thin) => old.into_iter().chain(thin).collect(),
+    }
+}
+
 /// Reports a connector that a Dockerfile adds to an image with a Flink that is too new for it.
-pub(super) fn old_connector(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
+fn old_connector(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
     let words = image
         .steps
         .iter()
         .flat_map(|step| step.split([' ', '"', '\'']));
     let downloaded = words.filter(|word| word.contains("://"));
-    let copied = image.copies.iter().map(|copy| copy.source.as_str());
+    let into_lib = image
+        .copies
+        .iter()
+        .filter(|copy| copy.target.contains("/flink/lib"));
+    let copied = into_lib.map(|copy| copy.source.as_str());
     let jars: Vec<&str> = downloaded.chain(copied).map(file_name).collect();
 
     if is_flink_2(base) {
@@ -132,7 +149,7 @@ fn may_add_guava(image: &BuiltImage) -> bool {
 }
 
 /// Reports a connector in `lib`, if nothing can put the library that it needs beside it.
-pub(super) fn thin_connector(image: &BuiltImage) -> Option<FaultKind> {
+fn thin_connector(image: &BuiltImage) -> Option<FaultKind> {
     /// Parts of commands that can bring jars whose names they do not show.
     const HIDING_WORDS: [&str; 9] = [
         " -i ",
@@ -154,6 +171,15 @@ pub(super) fn thin_connector(image: &BuiltImage) -> Option<FaultKind> {
         copy.target.contains(LIB_WORDS[0])
             && !file_name(&copy.source).starts_with("flink-connector-")
     }) {
+        return None;
+    }
+
+    let copies_unnamed_jars = |step: &String| {
+        (step.starts_with("cp ") || step.starts_with("mv "))
+            && contains_any(step, &LIB_WORDS)
+            && !step.contains(".jar")
+    };
+    if image.steps.iter().any(copies_unnamed_jars) {
         return None;
     }
 

@@ -98,7 +98,7 @@ mod wrong_container;
 
 pub use allowed_words::RefusedWord;
 pub use arguments::{Property, PropertyFault, Role};
-pub use build_failure::{build_failure, shell_in_copy};
+pub use build_failure::{build_failures, shell_in_copy};
 pub use called_script::file_name;
 pub use chart_template::{chart_image, has_templated_file, known_options, may_add_plugins};
 pub use cluster_faults::rpc_generation;

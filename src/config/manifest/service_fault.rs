@@ -108,14 +108,17 @@ impl<'a> VisibleNetwork<'a> {
         process: &FlinkProcess,
         config: Option<&Config>,
     ) -> Option<ContainerFault> {
-        if let Some(fault) = self.other_namespace(object, process, config) {
-            return Some(fault);
-        }
+        self.other_namespace(object, process, config)
+            .or_else(|| self.fault_of_called_service(object, process, config))
+            .or_else(|| self.dns_of_node(object, process, config))
+    }
 
-        if let Some(fault) = self.dns_of_node(object, process, config) {
-            return Some(fault);
-        }
-
+    fn fault_of_called_service(
+        &self,
+        object: &Object,
+        process: &FlinkProcess,
+        config: Option<&Config>,
+    ) -> Option<ContainerFault> {
         let call = read_call(object, process, config)?;
         let job_managers: Vec<&Pod> = self
             .pods()
@@ -243,7 +246,9 @@ impl<'a> VisibleNetwork<'a> {
         let is_service = self
             .services()
             .any(|(_, service)| service.name.name == called);
-        is_service.then(|| fault_at(ServiceFault::DnsOfNode { called }, address.span))
+        let has_job_manager = self.pods().any(Pod::is_job_manager);
+        (is_service && has_job_manager)
+            .then(|| fault_at(ServiceFault::DnsOfNode { called }, address.span))
     }
 
     fn missing_service(&self, call: &Call, job_managers: &[&Pod]) -> Option<ServiceFault> {
