@@ -118,7 +118,7 @@ fn a_dockerfile_that_is_not_built_as_written_is_left_out() {
 
 #[test]
 fn the_lines_around_a_finding_show_no_secret() {
-    let text = "FROM flink:1.20\nENV DB_PASSWORD tern4711\nRUN useradd -p tern4711 flink\nRUN curl -ume:tern4711 jars.example\n";
+    let text = "FROM flink:1.20\nENV DB_PASSWORD tern4711\nRUN useradd -p tern4711 flink\nRUN curl -ume:tern4711 jars.example\nUSER me tern4711\nCOPY a / || true\n";
     let directory = repository(&[("Dockerfile", text)]);
     let output = fctl(["validate", "-r", "."])
         .dir(directory.path())
@@ -128,6 +128,39 @@ fn the_lines_around_a_finding_show_no_secret() {
         output.contains("MA027") && !output.contains("tern4711"),
         "{output}"
     );
+}
+
+#[test]
+fn the_lines_around_a_finding_show_usual_words() {
+    let text = "FROM flink:1.20\nUSER flink\n\
+        RUN apt-get update && curl -u me:tern4711 https://jars.example/tern4711 \\\n  \
+        && echo 'my install word' https://repo1.maven.org/maven2/a?tern4711 > /opt/flink/a\n";
+    let directory = repository(&[("Dockerfile", text)]);
+    let run = fctl(["validate", "Dockerfile"]).dir(directory.path()).run();
+
+    for line in [
+        "│ USER flink\n",
+        "│ RUN apt-get update && curl ****** \\\n",
+        "│   && echo ****** > /opt/flink/a\n",
+    ] {
+        assert!(run.stdout.contains(line), "{line}{}", run.stdout);
+    }
+}
+
+#[test]
+fn the_programs_of_debian_refuse_an_existing_name() {
+    for (command, count) in [
+        ("addgroup --gid 1001 flink", 1),
+        ("adduser --disabled-password --gecos \"\" flink", 1),
+        ("adduser flink", 1),
+        ("adduser wren flink", 0),
+        ("adduser wren --ingroup flink", 0),
+        ("addgroup --system flink", 0),
+        ("adduser flink || true", 0),
+    ] {
+        let text = format!("FROM flink:1.20\nRUN {command}\n");
+        assert_eq!(findings(&[("Dockerfile", &text)]).len(), count, "{command}");
+    }
 }
 
 #[test]

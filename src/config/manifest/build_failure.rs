@@ -81,19 +81,43 @@ fn existing_user(image: &BuiltImage) -> Option<ImageFault> {
 
     image.required_steps.iter().find_map(|step| {
         let words: Vec<&str> = step.split_whitespace().collect();
-        let [program @ ("groupadd" | "useradd"), options @ .., "flink"] = &words[..] else {
+        let [program, options @ .., "flink"] = &words[..] else {
             return None;
         };
-        // In `useradd app -g flink`, the last word is a group.
-        let is_group = matches!(options.last(), Some(&("-g" | "-G" | "--gid" | "--groups")));
-        let is_forced = options.iter().any(|option| {
-            *option == "--force" || !option.starts_with("--") && option.contains('f')
-        });
-        let is_allowed = is_group || *program == "groupadd" && is_forced;
-        (!is_allowed).then(|| ImageFault::ExistingUser {
+        needs_new_name(program, options).then(|| ImageFault::ExistingUser {
             program: (*program).to_owned(),
         })
     })
+}
+
+/// True if the word behind `options` is a user or a group that must not exist yet.
+fn needs_new_name(program: &str, options: &[&str]) -> bool {
+    /// The options of Debian's `adduser` and `addgroup` that take a value.
+    const WITH_VALUE: [&str; 6] = [
+        "--gecos",
+        "--gid",
+        "--home",
+        "--ingroup",
+        "--shell",
+        "--uid",
+    ];
+
+    let forces =
+        |option: &&str| *option == "--force" || !option.starts_with("--") && option.contains('f');
+    match program {
+        "groupadd" => !options.iter().any(forces),
+        // In `useradd app -g flink`, the last word is a group.
+        "useradd" => !matches!(options.last(), Some(&("-g" | "-G" | "--gid" | "--groups"))),
+        // `adduser app flink` adds a user to the group, and `--system` accepts some existing names.
+        "addgroup" | "adduser" => {
+            let names = options.iter().filter(|word| !word.starts_with('-'));
+            let values = options.iter().filter(|word| WITH_VALUE.contains(word));
+            names.count() == values.count()
+                && !options.contains(&"--system")
+                && options.last().is_none_or(|last| !WITH_VALUE.contains(last))
+        }
+        _ => false,
+    }
 }
 
 /// Reports a call of pip before any command that can install it. The base has no Python.

@@ -176,30 +176,3 @@ fn artifact_of(jar: &str) -> &str {
     let end = ends.find(|end| jar[end + 1..].starts_with(|c: char| c.is_ascii_digit()));
     &jar[..end.unwrap_or(jar.len())]
 }
-
-/// Any argument of a command can be a password. So a report only shows the base, the names of the instructions, and
-/// the words that the faults are about.
-pub(super) fn dockerfile_secrets(text: &str, faults: &[ContainerFault]) -> Vec<Span> {
-    const SHOWN_WORDS: [&str; 7] = ["ADD ", "ARG ", "COPY ", "ENV ", "RUN ", "USER ", "WORKDIR "];
-
-    let mut marked: Vec<Span> = faults.iter().map(|fault| fault.place).collect();
-    marked.sort_by_key(|place| place.start);
-
-    let mut hidden = Vec::new();
-    for place in line_spans(text).filter(|place| !text[place.start..].starts_with("FROM ")) {
-        let word = SHOWN_WORDS
-            .iter()
-            .find(|word| text[place.start..].starts_with(*word));
-        let mut start = place.start + word.map_or(0, |word| word.len());
-        for mark in marked
-            .iter()
-            .filter(|mark| (place.start..place.end).contains(&mark.start))
-        {
-            hidden.push(Span::new(start, mark.start.max(start)));
-            start = mark.end.max(start);
-        }
-        hidden.push(Span::new(start, place.end));
-    }
-    hidden.retain(|place| !place.is_empty());
-    hidden
-}

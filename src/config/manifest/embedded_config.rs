@@ -1,7 +1,7 @@
 //! What a search finds in a file.
 
 use super::container_fault::ContainerFault;
-use super::dockerfile_faults::dockerfile_secrets;
+use super::dockerfile_secrets::dockerfile_secrets;
 use super::failure::{Failure, possible_secrets};
 use super::flink_container::FlinkContainers;
 use super::image::ImageVersion;

@@ -33,6 +33,7 @@ mod container_user;
 mod context;
 mod derived_image;
 mod dockerfile_faults;
+mod dockerfile_secrets;
 mod document_search;
 mod downloads;
 mod embedded_config;
