@@ -83,6 +83,11 @@ pub fn is_dockerfile_name(name: &str) -> bool {
     is_own || name.ends_with("dockerfile")
 }
 
+/// The words of an `ENTRYPOINT` or a `CMD`. Docker gives each text that is no list in JSON to a shell.
+pub fn command_words(text: &str) -> Vec<String> {
+    serde_json::from_str(text).unwrap_or_else(|_| ["/bin/sh", "-c", text].map(str::to_owned).into())
+}
+
 /// True if a line for a shell writes into Flink's `flink-conf.yaml`.
 pub(super) fn writes_old_file(line: &str) -> bool {
     let mut commands = line.split(['&', ';']);

@@ -11,6 +11,23 @@ pub fn is_kafka_job(text: &str) -> bool {
         && !text.contains("createLocalEnvironment")
 }
 
+/// True if a job for PyFlink has a function that its TaskManagers run in Python.
+pub fn has_python_function(code: &str) -> bool {
+    const OF_TABLES: [&str; 6] = ["@udaf", "@udf", "@udtf", " udaf(", " udf(", " udtf("];
+    const SOURCES: [&str; 4] = [
+        ".add_source(",
+        ".from_collection(",
+        ".from_source(",
+        ".to_data_stream(",
+    ];
+
+    // The tables of pandas and the pools of threads have `map`, too.
+    let maps_stream = code.contains(".map(") && !contains_any(code, &["pandas", "Pool"]);
+    let has_operator = maps_stream || contains_any(code, &[".flat_map(", ".key_by("]);
+    let uses_function = contains_any(code, &["_function(", ".select(", "_columns(", "_lateral("]);
+    uses_function && contains_any(code, &OF_TABLES) || has_operator && contains_any(code, &SOURCES)
+}
+
 /// Removes the comments at the ends of lines, and Python's docstrings.
 pub fn without_comments(text: &str) -> String {
     const QUOTES: &str = "\"\"\"";

@@ -1,7 +1,7 @@
 //! MA017: the command of a container leaves no process of Flink running.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, WorkloadFault};
+use crate::config::manifest::{FaultKind, ScriptFault, WorkloadFault};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -21,6 +21,9 @@ The commands of containers with an image of the Flink project, and of services w
 - `jobmanager`, `taskmanager` or such a script as the last command of `bash -c`.
 - A word that the start script does not know, such as `sql-client`, `run` or `webclient`, and `flink sql-client`.
 - A script that a compose file mounts and starts, but that the Git repository does not have.
+- A script of the project that a service starts, and that is not executable or has the line ends of Windows. This is a
+  warning, because the file can differ on another machine. The rule is silent if the Dockerfile, the README or a script
+  beside the compose file calls `chmod` or `dos2unix` for it.
 - `apt-get` in the `command` of a compose file. From Flink 1.13 on, the start script runs each command as the user `flink`.
 - `standalone-job` in a compose file, if the service mounts nothing into `usrlib` or `lib`, and names no jar.
 - A directory beside a compose file that is mounted at `/opt/flink/lib`, and has jars, but none of Flink's own, or that the
@@ -69,6 +72,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 "add the file to the repository, or correct the path in `volumes`",
                 "the same program",
             ),
+            FaultKind::UnstartableScript { script, cause } => {
+                severity = Severity::Warning;
+                let (reason, help) = script_reason_and_help(*cause);
+                (format!("{script} {reason}: the container does not start"), help, "the same script")
+            }
             FaultKind::NeedsRoot { command } => (
                 format!(
                     "`{command}` needs root, but the image runs it as the user flink: the container exits at once"
@@ -99,6 +107,19 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .at(severity, fault.place, message)
             .help(help)
             .also(fault.other_places.iter().copied(), label);
+    }
+}
+
+const fn script_reason_and_help(cause: ScriptFault) -> (&'static str, &'static str) {
+    match cause {
+        ScriptFault::NotExecutable => (
+            "is not executable in this checkout",
+            "run `chmod +x` and `git add --chmod=+x` for the file; rebuild an image that copies it",
+        ),
+        ScriptFault::WindowsLineEnds => (
+            "has the line ends of Windows (CRLF)",
+            "save the file with LF, and give it `eol=lf` in .gitattributes; rebuild an image that copies it",
+        ),
     }
 }
 

@@ -1,21 +1,23 @@
-//! MA026: a job cannot be submitted, because its container lacks its file or Python.
+//! MA026: a job cannot run, because a container lacks its file or Python.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{DerivedImage, FaultKind, Object, contains_any};
+use crate::config::manifest::{DerivedImage, FaultKind, JobFault, Object, contains_any};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
     id: "MA026",
     name: "unstartable-job",
     severity: Severity::Warning,
-    summary: "The container that submits a job lacks the job's file, or Python: the job never starts",
+    summary: "A container lacks the file of a job, or Python: the job does not run",
     explain: "\
 ## What it checks
-The jobs that a service of a compose file submits in its command or its script, and those that a script or a page beside
-the file submits with `docker exec`:
+The jobs that a service of a compose file submits in its command, its Dockerfile or its script, and those that a script or
+a page beside the file submits with `docker exec`:
 
 - A job for PyFlink needs the program `python`. Flink's images have no Python, and the package `python3` only brings
   `python3`. The rule is silent if a file can add the program, or names another one with `-pyclientexec`.
+- If the job has functions in Python, such as `map` or a UDF, its TaskManagers need Python and `apache-flink`, too. SQL alone
+  needs Python only in the client. The rule is silent if the job brings an archive, or if the TaskManagers' Dockerfile calls pip.
 - The file behind `-py` or `sql-client.sh -f` must exist, if it is in a mounted directory of the Git repository.
 
 A FlinkDeployment with an image of the Flink project has only Flink's own jars. The rule reports another `local://` jar if no
@@ -41,7 +43,7 @@ RUN pip install apache-flink==1.20.1
 ```
 
 ## Flink versions
-All. Tried with the clients of 1.12 and 2.3.",
+All. Tried with the clients and TaskManagers of 1.12 and 2.3.",
     check: Check::Config(check),
 };
 
@@ -64,6 +66,15 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             FaultKind::NoPython { script } => (
                 format!(
                     "{script} submits a job for PyFlink in this container, which has no program `python`: the job never starts"
+                ),
+                PYTHON_HELP,
+            ),
+            FaultKind::Job(JobFault::NoPyflink {
+                job_file,
+                task_manager,
+            }) => (
+                format!(
+                    "{job_file} has functions in Python, and the image of {task_manager} has no PyFlink: the job fails"
                 ),
                 PYTHON_HELP,
             ),

@@ -33,7 +33,9 @@ A ConfigMap that a TaskManager mounts must have the address itself: the start sc
 A service that runs `flink run`, `sql-client.sh` or `sql-gateway.sh` needs an address, too. It gets a warning if it has no
 configuration file, no `rest.address` and no argument such as `-m`. `jobmanager.rpc.address` is enough only up to Flink 1.14:
 later images have their own `rest.address`. The finding is an info if a job of the repository can name its cluster itself.
-`flink run -m HOST:6123` is a warning, too: that port is not the one of the REST API.
+The command can also be in the Dockerfile, or in a script of the project that uses no variables.
+
+`flink run -m HOST:6123` in a manifest or compose file is a warning, too: that port is not the one of the REST API.
 
 ## Why it matters
 Without an address, the start script of the image writes the name of the container itself into the configuration. The
@@ -190,15 +192,20 @@ fn check_clients(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             service,
             client,
             may_have_rpc_address,
+            command_file,
         } = &fault.kind
         else {
             continue;
         };
         let help = if *client == JobClient::Run {
-            format!("add `-m {service}:8081` behind `flink run`")
+            let place = command_file.as_ref().map(|name| format!(" in {name}"));
+            format!(
+                "add `-m {service}:8081` behind `flink run`{}",
+                place.unwrap_or_default()
+            )
         } else {
             format!(
-                "set `rest.address: {service}` in FLINK_PROPERTIES; an `entrypoint` replaces the script that reads this variable"
+                "set `rest.address: {service}` in FLINK_PROPERTIES; start the client with `command` or `CMD`, because an entry point replaces the script that reads this variable"
             )
         };
         let message = if *may_have_rpc_address {

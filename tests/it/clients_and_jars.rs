@@ -61,7 +61,7 @@ fn a_mounted_script_does_not_exist() {
     assert_eq!(check("/submit.sh", &[]), ["error"]);
     assert_eq!(check("bash /submit.sh", &[]), ["error"]);
     assert_eq!(check("sleep infinity", &[]), NONE);
-    assert_eq!(check("/submit.sh", &[("submit.sh", "")]), NONE);
+    assert_eq!(check("bash /submit.sh", &[("submit.sh", "")]), NONE);
     assert_eq!(check("/submit.sh", &[(".gitignore", "*.sh")]), NONE);
 }
 

@@ -92,6 +92,7 @@ mod show;
 mod sizes;
 mod spread_manifests;
 mod start_script;
+mod started_commands;
 mod status;
 mod storage;
 mod submitted_jobs;

@@ -18,11 +18,13 @@ use super::replaced_script::{add_replaced_scripts, dockerfile_program};
 use super::s3_server::missing_s3_option;
 use super::scaled_service::scaling_fault;
 use super::service_directories::unwritable_directories;
-use super::submitted_jobs::submission_fault;
+use super::submitted_jobs::{client_in_other_file, submission_fault};
+use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
 use crate::config::manifest::{
     ConfigSource, ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault,
-    ImageMaker, ImageVersion, Manifest, Refusal, contains_any, file_name, names_of_size,
+    ImageMaker, ImageVersion, Manifest, Refusal, contains_any, file_name, merge_same,
+    names_of_size,
 };
 use crate::flink::Version;
 use crate::flink::options::INTERVAL;
@@ -55,6 +57,13 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         check_builds(text.file, faults, || *is_merged);
         faults.retain_mut(|fault| resolve_service_fault(text.file, fault).is_some());
         faults.retain(|fault| has_official_base(fault) && is_true(fault));
+
+        // Several services can start one script.
+        let is_of_script =
+            |fault: &mut ContainerFault| matches!(fault.kind, FaultKind::UnstartableScript { .. });
+        let of_scripts = faults.extract_if(.., is_of_script).collect();
+        faults.extend(merge_same(of_scripts));
+
         // Such a configuration was only made for the faults.
         !(had_faults && inner.started.faults.is_empty() && is_empty(inner))
     });
@@ -165,9 +174,23 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
             fault.kind =
                 other_version(file, service).or_else(|| submission_fault(file, service))?;
         }
+        FaultKind::UncheckedClient {
+            service,
+            job_manager,
+            may_have_rpc_address,
+        } => {
+            let (client, command_file) = client_in_other_file(file, service)?;
+            fault.kind = FaultKind::ClientWithoutAddress {
+                service: job_manager.clone(),
+                client,
+                may_have_rpc_address: *may_have_rpc_address,
+                command_file: Some(command_file),
+            };
+        }
         FaultKind::PendingJobCheck(check) => {
             fault.kind = FaultKind::Job(find_job_fault(file, *check)?);
         }
+        FaultKind::UncheckedProgram { service } => fault.kind = unstartable_script(file, service)?,
         FaultKind::UncheckedScale { service } => fault.kind = scaling_fault(file, service)?,
         FaultKind::UncheckedJars => *fault = missing_jar(file, fault.place)?,
         _ => {}

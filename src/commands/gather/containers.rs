@@ -3,6 +3,7 @@
 
 use super::built_service::{self, image_version};
 use super::copy_source::{expanded, path_in_context};
+use super::copy_target::{CONFIG_DIRECTORIES, path_in_image};
 use super::directory_names::{DirectoryNames, is_resource};
 use super::project_files::root_above;
 use crate::config::decode;
@@ -47,9 +48,6 @@ pub(super) fn config_names(version: Version) -> &'static [&'static str] {
         &CONFIG_NAMES[..1]
     }
 }
-
-/// Where the images have the configuration.
-const CONFIG_DIRECTORIES: [&str; 2] = ["/opt/flink/conf", "/opt/bitnami/flink/conf"];
 
 /// A container that gets a file, or can get one.
 #[derive(Debug)]
@@ -508,14 +506,7 @@ fn copied_files(
                 continue;
             };
 
-            // `COPY a.yaml /opt/flink/conf` copies into the directory.
-            let target = copy.target.trim_end_matches('/');
-            let is_directory = copy.target.ends_with('/') || CONFIG_DIRECTORIES.contains(&target);
-            let file_name = host_path.file_name().and_then(|name| name.to_str());
-            let path = match file_name.filter(|_| is_directory && host_path.is_file()) {
-                Some(file_name) => format!("{target}/{file_name}"),
-                None => target.to_owned(),
-            };
+            let path = path_in_image(&host_path, &copy.target);
             files.push(MountedFile {
                 host_path,
                 path,

@@ -1,8 +1,9 @@
 //! Finds `FLINK_PROPERTIES` that nothing reads, because a service or its Dockerfile replaces the
 //! start script of the image.
 
-use super::containers::{DescribedContainer, file_at, read_text};
+use super::containers::{DescribedContainer, read_text};
 use super::readers::{ServiceFile, find_service};
+use super::started_command::host_file;
 use crate::config::manifest::{
     ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, Manifest, contains_any,
     file_name,
@@ -243,35 +244,12 @@ fn called_scripts(container: &DescribedContainer, text: &str) -> Option<Vec<Path
             continue;
         }
         match host_file(container, name) {
-            Some(path) => paths.push(path),
+            Some(file) => paths.push(file.host_path),
             None if is_script && !is_flink_program(name) => return None,
             None => {}
         }
     }
     Some(paths)
-}
-
-/// The file of the host that a container runs for this word of a command.
-fn host_file(container: &DescribedContainer, word: &str) -> Option<PathBuf> {
-    let image = container.built_image.as_ref();
-    let working_directory =
-        image.map_or("/opt/flink", |image| image.directory.trim_end_matches('/'));
-    let directories: &[&str] = if word.starts_with('/') {
-        &[""]
-    } else {
-        &[
-            working_directory,
-            "/opt/flink/bin",
-            "/usr/local/bin",
-            "/usr/bin",
-        ]
-    };
-
-    let relative = word.trim_start_matches("./").trim_start_matches('/');
-    directories.iter().find_map(|directory| {
-        let file = file_at(&container.files, &format!("{directory}/{relative}"))?;
-        Some(file.host_path).filter(|path| !relative.contains("..") && path.is_file())
-    })
 }
 
 /// True for `flink`, `bin/sql-client.sh` and `$FLINK_HOME/bin/jobmanager.sh`.

@@ -1,13 +1,17 @@
 //! Compares the jobs that a compose file and its scripts submit with what their containers have.
 
 use super::cache::Cache;
-use super::containers::{DescribedContainer, file_at, read_text};
+use super::containers::{DescribedContainer, read_text};
 use super::files_around::{any_file_around, files_around, is_script, is_yaml};
 use super::missing_paths::{has_files, is_missing_file};
+use super::python_functions::task_manager_without_pyflink;
 use super::readers::find_service;
 use super::service_directories::volume_at;
+use super::started_command::StartedCommand;
+use crate::config::dockerfile::BuiltImage;
 use crate::config::manifest::{
-    DerivedImage, FaultKind, SubmitCommand, contains_any, is_host_directory,
+    DerivedImage, FaultKind, JobClient, SubmitCommand, contains_any, is_host_directory,
+    plain_client,
 };
 use crate::io::{Bounds, ConfigFile};
 use std::path::{Path, PathBuf};
@@ -37,41 +41,87 @@ pub(super) fn submission_fault(file: &ConfigFile, service: &str) -> Option<Fault
         exec_lines(&container.path, bounds)
     });
 
-    let own = SubmitCommand::in_command(&container.variables.command).into_iter();
-    let own_script = started_script(&container, bounds);
+    // An entry point such as `tini` runs the command of the service.
+    let command = Some(StartedCommand::of(&container))
+        .filter(|command| is_understood(command, bounds))
+        .unwrap_or_else(|| StartedCommand::as_written(&container));
+    let own = SubmitCommand::in_command(&command.words).into_iter();
+    let own_script = started_script(&command, bounds);
     let of_own_script = own_script.iter().flat_map(|(path, text)| {
         SubmitCommand::in_script(text)
             .into_iter()
-            .map(move |job| (path, job))
+            .map(move |job| (path.as_path(), job))
     });
     let of_scripts = scripts.iter().flat_map(|(path, text)| {
         let jobs = SubmitCommand::behind_exec(text, &container.host_names).into_iter();
-        jobs.map(move |job| (path, job))
+        jobs.map(move |job| (path.as_path(), job))
     });
-    let mut jobs = own
-        .map(|job| (&container.path, job))
+    let jobs: Vec<_> = own
+        .map(|job| (command.file, job))
         .chain(of_own_script)
         .chain(of_scripts)
-        .take(MOST_JOBS);
-    let fault = jobs.find_map(|(script, job)| job_fault(&container, script, &job, bounds));
+        .take(MOST_JOBS)
+        .collect();
+    let fault = jobs
+        .iter()
+        .find_map(|(script, job)| job_fault(&container, script, job, bounds))
+        .or_else(|| {
+            jobs.iter().find_map(|(script, job)| {
+                task_manager_without_pyflink(&container, script, job, bounds)
+            })
+        });
     fault.filter(|_| !container.may_have_other_volumes(bounds))
+}
+
+/// The client that the script or the Dockerfile of a service starts without an address, and the name
+/// of that file. `file` is the compose file.
+pub(super) fn client_in_other_file(
+    file: &ConfigFile,
+    service: &str,
+) -> Option<(JobClient, String)> {
+    let container = find_service(file, service)?;
+    let command = StartedCommand::of(&container);
+    let image = without_entrypoint(&container);
+    let derived = image.as_ref().and_then(DerivedImage::of);
+    let has_options_of_base =
+        container.has_official_image || derived.is_some_and(DerivedImage::keeps_address);
+    if !command.is_complete || !has_options_of_base {
+        return None;
+    }
+
+    let (path, words) = match started_script(&command, &file.bounds) {
+        Some((path, text)) => (path, vec!["sh".to_owned(), "-c".to_owned(), text]),
+        None => (command.file.to_owned(), command.words),
+    };
+    Some((
+        plain_client(&words)?,
+        path.file_name()?.to_string_lossy().into_owned(),
+    ))
+}
+
+/// True if the command submits a job, or is a script that fctl has read.
+fn is_understood(command: &StartedCommand<'_>, bounds: &Bounds) -> bool {
+    !SubmitCommand::in_command(&command.words).is_empty()
+        || started_script(command, bounds).is_some()
+}
+
+/// `DerivedImage` assumes that an `ENTRYPOINT` can change anything. A caller that has checked the whole
+/// command needs the image without it.
+fn without_entrypoint(container: &DescribedContainer) -> Option<BuiltImage> {
+    let mut image = container.built_image.clone()?;
+    image.entrypoint = None;
+    Some(image)
 }
 
 /// The script of the project that is the whole command of a service, with its text. `None` if it can change the
 /// programs or the files of the container.
-fn started_script(container: &DescribedContainer, bounds: &Bounds) -> Option<(PathBuf, String)> {
-    const CHANGING_TEXTS: [&str; 10] = [
-        ". /", "<<", "cp ", "envsubst", "install", "path=", "sed ", "source ", "tee ", "wget",
+fn started_script(command: &StartedCommand<'_>, bounds: &Bounds) -> Option<(PathBuf, String)> {
+    const CHANGING_TEXTS: [&str; 12] = [
+        " . ", "\n. ", ". /", "<<", "cp ", "envsubst", "install", "path=", "sed ", "source ",
+        "tee ", "wget",
     ];
 
-    let path = match &container.variables.command[..] {
-        [path] | [_, path] if path.ends_with(".sh") => file_at(&container.files, path)?.host_path,
-        _ => return None,
-    };
-    let is_in_project =
-        path.starts_with(container.path.parent()?.parent()?) && bounds.contain(&path);
-    let text = is_in_project.then(|| read_text(&path))??;
-
+    let (path, text) = command.script(bounds)?;
     let lower = text.to_lowercase();
     (!contains_any(&lower, &CHANGING_TEXTS) && !contains_any(&lower, &PYTHON_TEXTS))
         .then_some((path, text))
@@ -126,13 +176,21 @@ fn job_fault(
 
 /// True if the container has no program `python`, and nothing names another one.
 fn lacks_python(container: &DescribedContainer, bounds: &Bounds) -> bool {
-    let derived = container.built_image.as_ref().and_then(DerivedImage::of);
+    let command = StartedCommand::of(container);
+    let has_known_script = started_script(&command, bounds).is_some();
+    let image = if is_understood(&command, bounds) {
+        without_entrypoint(container)
+    } else {
+        container.built_image.clone()
+    };
+
+    let derived = image.as_ref().and_then(DerivedImage::of);
     let mut targets = container.volumes.iter().map(|volume| &volume.target);
-    let mut words = container.variables.command.iter();
+    let mut words = command.words.iter();
     let is_plain = (container.has_official_image
         || derived.is_some_and(DerivedImage::lacks_python))
         && !targets.any(|target| contains_any(target, &["bin", "env", "/usr/"]))
-        && (started_script(container, bounds).is_some()
+        && (has_known_script
             || !words.any(|word| {
                 contains_any(
                     &word.replace("docker-entrypoint.sh", ""),
@@ -146,6 +204,7 @@ fn lacks_python(container: &DescribedContainer, bounds: &Bounds) -> bool {
         .filter(|path| path.exists())
         .chain([&container.path]);
     is_plain
+        && !names_python(&command.words.join(" "))
         && own_files.all(|path| {
             bounds.contain(path) && read_text(path).is_some_and(|text| !names_python(&text))
         })

@@ -128,7 +128,7 @@ pub fn file_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }
 
-pub(super) fn is_shell(program: &str) -> bool {
+pub fn is_shell(program: &str) -> bool {
     ["sh", "bash"].contains(&file_name(program))
 }
 

@@ -27,33 +27,49 @@ const TARGET_ARGUMENTS: [&str; 8] = [
 /// Parts of a command line that can set options, or start a cluster in the same container.
 const CONFIGURING_TEXTS: [&str; 7] = ["$", "-D", "CONF", "conf", "rest.", "socat", "ssh"];
 
-/// The clients that call their own container, if the file has one JobManager.
+/// The services that would call their own container, if the file has one JobManager. A service is
+/// `UncheckedClient` unless the compose file itself shows a client.
 pub(super) fn clients_without_address(all: &[ConfiguredContainer<'_>]) -> Vec<ContainerFault> {
     let Some(job_manager) = only_job_manager(all) else {
         return Vec::new();
     };
 
-    let containers = all.iter().map(|configured| configured.container);
-    let faults = containers
-        .filter(|c| lacks_rest_address(c))
-        .filter_map(|container| {
-            let mut names = container
-                .variables
-                .iter()
-                .map(|variable| variable.name.as_str());
-            let kind = FaultKind::ClientWithoutAddress {
-                service: job_manager.container.name.clone(),
-                client: plain_client(container)?,
-                may_have_rpc_address: names.any(|name| [PROPERTIES, RPC_VARIABLE].contains(&name)),
-            };
-            Some(container.official_fault(kind, container.start_place()))
-        });
-    faults.collect()
+    all.iter()
+        .map(|configured| configured.container)
+        .filter(|container| container.process.is_none() && lacks_rest_address(container))
+        .map(|container| address_fault(container, &job_manager.container.name))
+        .collect()
+}
+
+fn address_fault(container: &FlinkContainer, job_manager: &str) -> ContainerFault {
+    let may_have_rpc_address = [PROPERTIES, RPC_VARIABLE]
+        .iter()
+        .any(|name| container.variable(name).is_some());
+    let words = container.entrypoint.iter().chain(&container.arguments);
+    let command: Vec<String> = words.map(|word| word.text.clone()).collect();
+
+    let Some(client) = plain_client(&command) else {
+        let kind = FaultKind::UncheckedClient {
+            service: container.name.clone(),
+            job_manager: job_manager.to_owned(),
+            may_have_rpc_address,
+        };
+        return ContainerFault::new(kind, container.start_place());
+    };
+    let kind = FaultKind::ClientWithoutAddress {
+        service: job_manager.to_owned(),
+        client,
+        may_have_rpc_address,
+        command_file: None,
+    };
+    container.official_fault(kind, container.start_place())
 }
 
 fn lacks_rest_address(container: &FlinkContainer) -> bool {
     let can_set_it = |variable: &ContainerVariable| match variable.name.as_str() {
         PROPERTIES => variable.value.is_empty() || variable.value.lines().any(can_name_cluster),
+        // Neither the start script nor Flink's own scripts read these.
+        "FLINK_JOBMANAGER_HOST" | "FLINK_JOBMANAGER_PORT" => false,
         name => {
             name.starts_with("FLINK_") || name.starts_with("JOB_MANAGER") && name != RPC_VARIABLE
         }
@@ -78,20 +94,19 @@ fn can_name_cluster(line: &str) -> bool {
 }
 
 /// The client that a command starts, if nothing in the command can give it an address.
-fn plain_client(container: &FlinkContainer) -> Option<JobClient> {
-    let words = container.entrypoint.iter().chain(&container.arguments);
-    let command: Vec<String> = words.map(|word| word.text.clone()).collect();
-    let client = SubmitCommand::in_command(&command).first()?.client;
+pub fn plain_client(command: &[String]) -> Option<JobClient> {
+    let client = SubmitCommand::in_command(command).first()?.client;
 
     let only_prints = |words: &Vec<String>| {
         words.first().is_some_and(|word| word == "echo") && !words.concat().contains('>')
     };
-    let commands = simple_commands(&command).into_iter();
+    let commands = simple_commands(command).into_iter();
     let mut words = commands
         .filter(|words| !only_prints(words) && *words != ["set", "-e"])
         .flatten();
-    (client != JobClient::Application && !words.any(|word| can_give_address(&word)))
-        .then_some(client)
+    (client != JobClient::Application
+        && !words.any(|word| word == "--help" || can_give_address(&word)))
+    .then_some(client)
 }
 
 fn can_give_address(word: &str) -> bool {

@@ -96,6 +96,10 @@ pub enum FaultKind {
     EmptyLib,
     /// A service mounts `source` as the program that it starts. The caller checks whether it exists.
     MissingProgram { source: String },
+    /// The caller checks whether the program of this service can run.
+    UncheckedProgram { service: String },
+    /// Linux refuses to run the program of a service. `script` is relative to the compose file.
+    UnstartableScript { script: String, cause: ScriptFault },
     /// An image with Flink 2 gets this connector for Flink 1.
     OldConnector {
         jar: String,
@@ -117,14 +121,23 @@ pub enum FaultKind {
     ArchivedRelease { release: String, host: String },
     /// A Dockerfile that no compose file uses cannot be built.
     FailingBuild(ImageFault),
+    /// A service has no address of the JobManager. The caller checks whether its Dockerfile or its
+    /// script starts a client.
+    UncheckedClient {
+        service: String,
+        job_manager: String,
+        may_have_rpc_address: bool,
+    },
     /// A service runs a client of Flink that has no address. `service` is the JobManager.
     ClientWithoutAddress {
         service: String,
         client: JobClient,
         /// True if a variable can set `jobmanager.rpc.address`, which is enough up to Flink 1.14.
         may_have_rpc_address: bool,
+        /// The name of the script or the Dockerfile with the command. `None` for the compose file.
+        command_file: Option<String>,
     },
-    /// A service has an image of Flink. `resolve_service_fault` replaces this by the fault of its Flink version,
+    /// A service can have an image of Flink. `resolve_service_fault` replaces this by the fault of its Flink version,
     /// or of a job that is submitted in its container.
     UncheckedService { service: String },
     /// The file `script` submits a job for PyFlink in a container that has no program `python`.
@@ -479,4 +492,11 @@ impl ContainerFault {
             built_service: None,
         }
     }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum ScriptFault {
+    NotExecutable,
+    /// Linux takes the carriage return for a part of the shell's name.
+    WindowsLineEnds,
 }

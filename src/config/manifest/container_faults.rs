@@ -115,7 +115,10 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
         of_addresses = unreached_job_manager(&all, containers);
     }
     faults.extend(of_addresses);
-    faults.extend(clients_without_address(&all));
+    let (unchecked_clients, clients): (Vec<_>, Vec<_>) = clients_without_address(&all)
+        .into_iter()
+        .partition(|fault| matches!(fault.kind, FaultKind::UncheckedClient { .. }));
+    faults.extend(clients);
     faults.extend(unshared_directory(&all));
     faults.extend(option_in_wrong_container(&all));
     faults.extend(strategy_of_task_manager(&all));
@@ -132,10 +135,11 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     faults.extend(all.iter().find_map(unchecked_jobs));
 
     // The first fault names the configuration, and the caller removes most of these.
-    faults.extend(containers.all.iter().filter_map(unchecked_service));
+    faults.extend(unchecked_services(&containers.all));
     faults.extend(containers.all.iter().filter_map(own_image_without_command));
     faults.extend(job_checks(&all).into_iter().flatten());
     faults.extend(all.iter().filter_map(unchecked_scale));
+    faults.extend(unchecked_clients);
     faults
 }
 
@@ -235,14 +239,26 @@ fn unchecked_jars(container: &FlinkContainer) -> Option<ContainerFault> {
         .then(|| ContainerFault::new(FaultKind::UncheckedJars, container.image.span))
 }
 
-/// A service of Flink. The caller reads its Dockerfile and the scripts around the compose file.
-fn unchecked_service(container: &FlinkContainer) -> Option<ContainerFault> {
-    let service = container.name.clone();
-    let fault = ContainerFault::new(
-        FaultKind::UncheckedService { service },
-        container.start_place(),
-    );
-    (container.is_service() && container.is_of_flink()).then_some(fault)
+/// The services whose Dockerfiles and scripts the caller reads. Beside a service of Flink, a built
+/// image with any name can have a client.
+fn unchecked_services(all: &[FlinkContainer]) -> Vec<ContainerFault> {
+    if !all.iter().any(FlinkContainer::is_of_flink) {
+        return Vec::new();
+    }
+
+    // The first fault can name the configuration.
+    let mut services: Vec<_> = all.iter().filter(|c| c.is_service()).collect();
+    services.sort_by_key(|container| !container.is_of_flink());
+
+    let faults = services.into_iter().flat_map(|container| {
+        let name = || container.name.clone();
+        let kinds = [
+            FaultKind::UncheckedService { service: name() },
+            FaultKind::UncheckedProgram { service: name() },
+        ];
+        kinds.map(|kind| ContainerFault::new(kind, container.start_place()))
+    });
+    faults.collect()
 }
 
 /// A TaskManager with `container_name`. The caller reads the scripts around the compose file.
@@ -498,7 +514,7 @@ fn removed_api(container: &FlinkContainer) -> Option<ContainerFault> {
 }
 
 /// Makes one fault of those that several containers have in common.
-fn merge_same(faults: Vec<ContainerFault>) -> Vec<ContainerFault> {
+pub fn merge_same(faults: Vec<ContainerFault>) -> Vec<ContainerFault> {
     let mut merged: Vec<ContainerFault> = Vec::new();
     let mut index_of_kind: HashMap<FaultKind, usize> = HashMap::new();
     for fault in faults {

@@ -171,6 +171,27 @@ impl<'a> DerivedImage<'a> {
         self.shows_changes() && !self.texts().any(may_add_it)
     }
 
+    /// True if the Dockerfile installs no package for Python, except with apt, which has no PyFlink.
+    pub fn lacks_pyflink(self) -> bool {
+        const PACKAGE_WORDS: [&str; 9] = [
+            "-packages",
+            "conda",
+            "env",
+            "install",
+            "pip",
+            "pythonpath",
+            "sync",
+            "tar",
+            "zip",
+        ];
+
+        let mut others = self.texts().filter(|text| !text.starts_with("apt"));
+        let mut of_stages = self.image.stage_copies.iter();
+        self.shows_changes()
+            && of_stages.all(|copy| copy.source.ends_with(".jar"))
+            && !others.any(|text| contains_any(&text, &PACKAGE_WORDS))
+    }
+
     /// True if the Dockerfile can add a jar at this path.
     pub fn may_add_jar(self, path: &str) -> bool {
         const ADDING_WORDS: [&str; 9] = [
@@ -227,7 +248,11 @@ fn appends_other_option(command: &str) -> bool {
         let has_key = line
             .trim_start_matches(['"', '\''])
             .starts_with(char::is_alphabetic);
-        has_key && !contains_any(line, &["availability", "address", "manager", "$", "`"])
+        has_key
+            && !contains_any(
+                line,
+                &["availability", "address", "manager", "target", "$", "`"],
+            )
     })
 }
 

@@ -11,6 +11,11 @@ pub enum JobCheck {
 pub enum JobFault {
     /// The job writes files, and nothing turns checkpoints on.
     UnfinishedFiles { job_file: String },
+    /// The job has functions in Python, which the service `task_manager` cannot run.
+    NoPyflink {
+        job_file: String,
+        task_manager: String,
+    },
     /// The job calls Kafka at `address`, and ends up in its own container.
     UnreachedKafka {
         job_file: String,

@@ -100,8 +100,9 @@ mod wrong_container;
 pub use allowed_words::RefusedWord;
 pub use arguments::{Property, PropertyFault, Role};
 pub use build_failure::{build_failures, shell_in_copy};
-pub use called_script::file_name;
+pub use called_script::{file_name, is_shell};
 pub use chart_template::{chart_image, has_templated_file, known_options, may_add_plugins};
+pub use client_address::plain_client;
 pub use cluster_faults::rpc_generation;
 pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services};
 pub use config_map_file::turns_on_ha;
@@ -109,8 +110,9 @@ pub use connector_jars::connector_for_flink_1;
 pub use container_directories::{DIRECTORY_OPTIONS, path_of_file_uri};
 pub use container_fault::{
     BareEffect, ContainerFault, FaultKind, ImageFault, Library, LostArgument, OptionPlace,
-    PluginFault, Refusal, ServiceFault,
+    PluginFault, Refusal, ScriptFault, ServiceFault,
 };
+pub use container_faults::merge_same;
 pub use container_user::ContainerUser;
 pub use derived_image::DerivedImage;
 pub use dockerfile_faults::{SQL_JDBC, dockerfile_faults};

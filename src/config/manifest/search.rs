@@ -30,10 +30,18 @@ const FURTHER_WORDS: [&str; 12] = [
     "state.",
 ];
 
+/// True for a compose file with a name such as `flink-job`, but not `reflink`. Its Dockerfile can have
+/// everything else.
+fn may_build_flink(text: &str) -> bool {
+    text.contains("build:")
+        && contains_any(text, &[" flink", "-flink", "/flink", "_flink", "pyflink"])
+}
+
 /// Every configuration in a file that is not a configuration itself.
 pub fn find(text: &str) -> Manifest {
     let mut manifest = Manifest::default();
-    if !contains_any(text, &NAMES) && !contains_any(text, &FURTHER_WORDS) {
+    if !contains_any(text, &NAMES) && !contains_any(text, &FURTHER_WORDS) && !may_build_flink(text)
+    {
         return manifest;
     }
 

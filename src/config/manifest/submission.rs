@@ -106,6 +106,23 @@ impl SubmitCommand {
             .is_some()
     }
 
+    /// False if an argument can choose another cluster than that of the JobManager with these names.
+    pub fn is_for_cluster(&self, host_names: &[String]) -> bool {
+        let names_target = |word: &String| {
+            word == "-e"
+                || word.starts_with("-t")
+                || word.starts_with("--target")
+                || word.contains(".address")
+        };
+        let address = self.value_of(&["-m", "--jobmanager"]);
+        let host =
+            address.and_then(|address| address.trim_start_matches("http://").split(':').next());
+        !self.arguments.iter().any(names_target)
+            && host.is_none_or(|host| {
+                host == "localhost" || host_names.iter().any(|name| name == host)
+            })
+    }
+
     /// The file with Python or SQL.
     pub fn job_file(&self) -> Option<&str> {
         match self.client {

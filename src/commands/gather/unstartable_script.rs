@@ -1,0 +1,117 @@
+//! Finds services whose program is a file of the project that Linux refuses to run.
+
+use super::containers::{DescribedContainer, MountedFile, file_at, read_text};
+use super::files_around::{any_file_around, is_script};
+use super::project_files::root_above;
+use super::readers::find_service;
+use super::started_command::StartedCommand;
+use crate::config::manifest::{FaultKind, ScriptFault, contains_any};
+use crate::io::{Bounds, ConfigFile};
+use std::os::unix::fs::MetadataExt as _;
+use std::path::Path;
+
+/// `file` is the compose file.
+pub(super) fn unstartable_script(file: &ConfigFile, service: &str) -> Option<FaultKind> {
+    let (container, bounds) = (find_service(file, service)?, &file.bounds);
+    let command = StartedCommand::of(&container);
+    let has_flink = container.image.is_some();
+    let program = command
+        .program(bounds)
+        .filter(|_| has_flink && command.is_complete)?;
+
+    let cause = faults_of(&program.host_path)?
+        .into_iter()
+        .find(|fault| !may_be_repaired(*fault, &program, &container, bounds))?;
+    let script = relative_text(&program.host_path, container.path.parent()?)?;
+    (!container.may_have_other_volumes(bounds))
+        .then_some(FaultKind::UnstartableScript { script, cause })
+}
+
+/// `None` for a file that fctl does not read.
+fn faults_of(path: &Path) -> Option<Vec<ScriptFault>> {
+    let text = read_text(path)?;
+    let first_line = text.split('\n').next()?;
+
+    let mut faults = Vec::new();
+    if first_line.starts_with("#!") && first_line.ends_with("sh\r") {
+        faults.push(ScriptFault::WindowsLineEnds);
+    }
+    if path.metadata().ok()?.mode() & 0o111 == 0 {
+        faults.push(ScriptFault::NotExecutable);
+    }
+    Some(faults)
+}
+
+/// True if the Dockerfile, another service, a script or a page can remove the fault.
+fn may_be_repaired(
+    fault: ScriptFault,
+    program: &MountedFile,
+    container: &DescribedContainer,
+    bounds: &Bounds,
+) -> bool {
+    let repairs: &[&str] = match fault {
+        ScriptFault::NotExecutable => &["chmod", "install -m"],
+        ScriptFault::WindowsLineEnds => &["dos2unix", "fromdos", "\\r", "\\015", "\\x0"],
+    };
+    if program.is_copy
+        && (may_change_copy(container, repairs) || may_replace_copy(container, program))
+    {
+        return true;
+    }
+
+    let name = program
+        .host_path
+        .file_name()
+        .unwrap_or_default()
+        .to_string_lossy();
+    let repairs_it = |text: &str| {
+        // A step of a Dockerfile does not change the file on the host.
+        let lines = text.lines().filter(|line| !line.starts_with("RUN "));
+        lines
+            .filter(|line| contains_any(line, repairs))
+            .any(|line| contains_any(line, &[&name, "*", "$", "-R", "{}", "\\"]))
+    };
+    let has_commands = |path: &Path| {
+        path == container.path
+            || is_script(path)
+            || path.ends_with("Justfile")
+            || path.extension() == Some("py".as_ref())
+    };
+    let readme = root_above(&container.path, bounds).map(|root| root.join("README.md"));
+    let mut places = readme.iter().chain([&container.path]);
+    places.any(|place| any_file_around(place, bounds, has_commands, repairs_it))
+}
+
+/// True if another `COPY` can bring a file with the same path.
+fn may_replace_copy(container: &DescribedContainer, program: &MountedFile) -> bool {
+    let mut of_host = container
+        .files
+        .chunks(1)
+        .filter_map(|one| file_at(one, &program.path));
+    let mut of_stages = container
+        .built_image
+        .iter()
+        .flat_map(|image| &image.stage_copies);
+    of_host.any(|other| other.host_path != program.host_path && other.host_path.exists())
+        || of_stages.any(|copy| {
+            !copy.source.ends_with(".jar")
+                && program.path.starts_with(copy.target.trim_end_matches('.'))
+        })
+}
+
+/// True if the Dockerfile has one of `repairs`, or a step that names a script.
+fn may_change_copy(container: &DescribedContainer, repairs: &[&str]) -> bool {
+    let dockerfile = container.dockerfile.as_deref().and_then(read_text);
+    let mut steps = container.built_image.iter().flat_map(|image| &image.steps);
+    dockerfile.is_none_or(|text| contains_any(&text, repairs))
+        || steps.any(|step| step.contains(".sh") && !contains_any(step, &["chmod", "chown"]))
+}
+
+/// `./scripts/submit.sh` or `../scripts/submit.sh`.
+fn relative_text(path: &Path, directory: &Path) -> Option<String> {
+    if let Ok(below) = path.strip_prefix(directory) {
+        return Some(format!("./{}", below.display()));
+    }
+    let beside = path.strip_prefix(directory.parent()?).ok()?;
+    Some(format!("../{}", beside.display()))
+}
