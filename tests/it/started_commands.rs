@@ -8,7 +8,7 @@ use std::os::unix::fs::PermissionsExt as _;
 const NONE: [&str; 0] = [];
 const WARNING: [&str; 1] = ["warning"];
 const SCRIPT: &str = "#!/bin/bash\nsleep 9\nflink run wren.jar\n";
-const MOUNTED: &str = "image: 'flink:1.18.1', volumes: ['./work:/work']";
+const MOUNTED: &str = "image: 'flink:1.18.1', volumes: ['./code:/code']";
 
 fn with_client(fields: &str) -> String {
     format!("{}  flink-client: {{{fields}}}\n", with_options("", ""))
@@ -16,8 +16,8 @@ fn with_client(fields: &str) -> String {
 
 /// The findings of a rule for a service with these fields, whose Dockerfile has these steps.
 fn in_built(rule: &str, fields: &str, steps: &str, script: &str) -> Vec<String> {
-    let dockerfile = format!("FROM flink:1.18.1\nWORKDIR /work\nCOPY work/go.sh .\n{steps}\n");
-    let files = [("Dockerfile", &*dockerfile), ("work/go.sh", script)];
+    let dockerfile = format!("FROM flink:1.18.1\nWORKDIR /code\nCOPY code/go.sh .\n{steps}\n");
+    let files = [("Dockerfile", &*dockerfile), ("code/go.sh", script)];
     in_compose(rule, &with_client(&format!("build: ., {fields}")), &files)
 }
 
@@ -49,8 +49,8 @@ fn the_client_of_a_dockerfile_needs_an_address() {
 
 #[test]
 fn a_script_can_give_its_client_an_address() {
-    let compose = with_client(&format!("{MOUNTED}, command: bash /work/go.sh"));
-    let check = |script: &str| in_compose("XF009", &compose, &[("work/go.sh", script)]);
+    let compose = with_client(&format!("{MOUNTED}, command: bash /code/go.sh"));
+    let check = |script: &str| in_compose("XF009", &compose, &[("code/go.sh", script)]);
     assert_eq!(check(SCRIPT), WARNING);
 
     for (from, to) in [
@@ -84,26 +84,26 @@ fn a_mounted_script_must_be_executable() {
         let directory = repository(&[
             GIT,
             ("compose.yaml", &compose),
-            ("work/go.sh", SCRIPT),
+            ("code/go.sh", SCRIPT),
             ("README.md", page),
         ]);
-        let script = directory.path().join("work/go.sh");
+        let script = directory.path().join("code/go.sh");
         std::fs::set_permissions(script, Permissions::from_mode(mode)).expect("a file");
         let report = validate(directory.path(), &["compose.yaml"]).stdout;
-        report.contains("./work/go.sh is not executable")
+        report.contains("./code/go.sh is not executable")
     };
 
-    for command in ["command: /work/go.sh now", "entrypoint: sh -c /work/go.sh"] {
+    for command in ["command: /code/go.sh now", "entrypoint: sh -c /code/go.sh"] {
         assert!(
             is_reported(command, 0o644, "chmod +x other.sh"),
             "{command}"
         );
         assert!(!is_reported(command, 0o755, ""));
-        assert!(!is_reported(command, 0o644, "chmod +x work/*.sh"));
+        assert!(!is_reported(command, 0o644, "chmod +x code/*.sh"));
     }
-    assert!(!is_reported("command: bash /work/go.sh", 0o644, ""));
+    assert!(!is_reported("command: bash /code/go.sh", 0o644, ""));
     assert!(!is_reported(
-        "entrypoint: bash, command: /work/go.sh",
+        "entrypoint: bash, command: /code/go.sh",
         0o644,
         ""
     ));
@@ -145,15 +145,15 @@ fn functions_in_python_need_pyflink_on_the_task_managers() {
     const JOB: &str = "env.from_collection([1]).map(str).print()\n";
     let check = |compose: &str, job: &str| {
         let dockerfile = "FROM flink:1.18.1\nRUN apt install python3-pip python-is-python3\n\
-            RUN pip install apache-flink\nCOPY work /work\n";
+            RUN pip install apache-flink\nCOPY code /code\n";
         in_compose(
             "MA026",
             compose,
-            &[("Dockerfile", dockerfile), ("work/wren.py", job)],
+            &[("Dockerfile", dockerfile), ("code/wren.py", job)],
         )
     };
     let compose =
-        with_client("build: ., command: 'flink run -m jobmanager:8081 -py /work/wren.py'");
+        with_client("build: ., command: 'flink run -m jobmanager:8081 -py /code/wren.py'");
 
     assert_eq!(check(&compose, JOB), WARNING);
     assert_eq!(check(&compose, "name = udf(str)"), NONE);
@@ -169,7 +169,7 @@ fn functions_in_python_need_pyflink_on_the_task_managers() {
         ("image: flink:1.18.1", "build: ."),
         ("-py", "-pyarch wren.zip -py"),
         ("-m jobmanager:8081", "-t local"),
-        ("-py", "-pyexec /work/venv/bin/python -py"),
+        ("-py", "-pyexec /code/venv/bin/python -py"),
         ("-m jobmanager:8081", "-Drest.address=other"),
         ("-m jobmanager", "-m other"),
     ] {
@@ -199,7 +199,7 @@ fn a_client_beside_a_cluster_can_have_any_name() {
 
 #[test]
 fn a_wrapper_runs_the_command_of_the_service() {
-    let fields = "volumes: ['./work:/jobs'], command: flink run -py /jobs/absent.py";
+    let fields = "volumes: ['./code:/jobs'], command: flink run -py /jobs/absent.py";
     assert_eq!(
         in_built("MA026", fields, r#"ENTRYPOINT ["tini", "--"]"#, ""),
         WARNING

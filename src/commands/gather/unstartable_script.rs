@@ -67,6 +67,8 @@ fn may_be_repaired(
     let repairs_it = |text: &str| {
         // A step of a Dockerfile does not change the file on the host.
         let lines = text.lines().filter(|line| !line.starts_with("RUN "));
+
+        // A pattern, a variable or the next line can stand for the name.
         lines
             .filter(|line| contains_any(line, repairs))
             .any(|line| contains_any(line, &[&name, "*", "$", "-R", "{}", "\\"]))

@@ -171,6 +171,22 @@ pub(super) fn split_line(line: &str) -> Vec<String> {
     words
 }
 
+/// Splits a text at each separator that is not in quotes. The parts keep their quotes.
+pub(super) fn split_outside_quotes<'a>(
+    text: &'a str,
+    separators: &'a str,
+) -> impl Iterator<Item = &'a str> {
+    let mut quote = None;
+    text.split(move |character: char| {
+        match quote {
+            Some(open) if open == character => quote = None,
+            None if "\"'".contains(character) => quote = Some(character),
+            _ => {}
+        }
+        quote.is_none() && separators.contains(character)
+    })
+}
+
 /// The lines of a script that are no comments.
 pub(super) fn commands_of(script: &str) -> impl Iterator<Item = &str> {
     script

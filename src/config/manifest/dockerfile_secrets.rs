@@ -1,6 +1,7 @@
 //! Decides which parts of a Dockerfile a report hides. Any argument of a command can be a password,
 //! so a report shows only known words, and those that the faults are about.
 
+use super::called_script::split_outside_quotes;
 use super::container_fault::ContainerFault;
 use crate::config::source::{Span, line_spans};
 
@@ -40,19 +41,9 @@ fn is_shown_whole(line: &str) -> bool {
 
 /// One place for each row of unknown words in a line. A text in quotes is one word.
 fn unknown_words(text: &str, line: Span) -> Vec<Span> {
-    let mut quote = None;
-    let ends_word = |character: char| {
-        match quote {
-            Some(open) if open == character => quote = None,
-            None if "\"'".contains(character) => quote = Some(character),
-            _ => {}
-        }
-        quote.is_none() && character.is_ascii_whitespace()
-    };
-
     let mut places: Vec<Span> = Vec::new();
     let (mut start, mut follows_unknown) = (line.start, false);
-    for word in text[line.start..line.end].split(ends_word) {
+    for word in split_outside_quotes(&text[line.start..line.end], " \t\r\n") {
         let place = Span::new(start, start + word.len());
         start = place.end + 1;
         if word.is_empty() {

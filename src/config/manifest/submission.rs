@@ -1,6 +1,6 @@
 //! Commands that submit jobs: in the command of a container, or behind `docker exec` in a script.
 
-use super::called_script::{commands_of, file_name, is_shell, split_line};
+use super::called_script::{commands_of, file_name, is_shell, split_line, split_outside_quotes};
 
 /// Words that can stand in front of a program.
 const PREFIXES: [&str; 12] = [
@@ -145,17 +145,7 @@ pub(super) fn simple_commands(command: &[String]) -> Vec<Vec<String>> {
 }
 
 fn split_commands(script: &str) -> Vec<Vec<String>> {
-    let mut quote = None;
-    let ends_command = |character: char| {
-        match quote {
-            Some(open) if open == character => quote = None,
-            None if "\"'".contains(character) => quote = Some(character),
-            _ => {}
-        }
-        quote.is_none() && ";&|\n".contains(character)
-    };
-
-    let commands = script.split(ends_command).map(split_line);
+    let commands = split_outside_quotes(script, ";&|\n").map(split_line);
     commands.filter(|words| !words.is_empty()).collect()
 }
 
