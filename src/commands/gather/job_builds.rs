@@ -20,6 +20,10 @@ const MOST_FILES: usize = 1_000;
 /// At most this many parents of a `pom.xml` are read.
 const MOST_PARENTS: usize = 4;
 
+/// Of one file, at most this many lines with an image or a package are kept.
+const MOST_LINES: usize = 10;
+const LONGEST_IMAGE_LINE: usize = 200;
+
 const EXTENSIONS: [&str; 4] = ["groovy", "java", "kt", "scala"];
 
 /// Parts of commands that build for another Java than the build file names.
@@ -66,8 +70,20 @@ impl JobBuilds {
 
     fn read(root: &Path) -> Option<Self> {
         let project = Some(ProjectFiles::below(root)).filter(|project| project.is_complete)?;
+        let mut builds = Self::of_build_files(root, &project)?;
+        builds.add_sources(root, &project)?;
+
+        let has_commands =
+            |path: &Path| is_script(path) || is_yaml(path) || path.ends_with("maven.config");
+        for path in files_within(MOST_FILES, &project, has_commands)? {
+            builds.read_commands(path, &read_text(path).unwrap_or_default());
+        }
+        Some(builds)
+    }
+
+    fn of_build_files(root: &Path, project: &ProjectFiles) -> Option<Self> {
         let build_files =
-            files_within(MOST_BUILDS, &project, is_build_file).filter(|files| !files.is_empty())?;
+            files_within(MOST_BUILDS, project, is_build_file).filter(|files| !files.is_empty())?;
         let mut builds = Self::default();
         for path in &build_files {
             let has_second_build = build_files
@@ -76,20 +92,24 @@ impl JobBuilds {
             builds.all.push(JobBuild {
                 name: path.strip_prefix(root).ok()?.display().to_string(),
                 directory: path.parent()?.to_owned(),
-                jar: built_jar(path, root, &project)
+                jar: built_jar(path, root, project)
                     .filter(|_| !has_second_build)
                     .unwrap_or_default(),
                 sources: Vec::new(),
             });
         }
+        Some(builds)
+    }
 
-        for path in files_within(MOST_FILES, &project, |path| {
+    /// `None` if there are too many sources, or one cannot be read.
+    fn add_sources(&mut self, root: &Path, project: &ProjectFiles) -> Option<()> {
+        for path in files_within(MOST_FILES, project, |path| {
             is_source(path.strip_prefix(root).unwrap_or(path))
         })? {
             let mut source = SourceFile::read(path)?;
-            source.is_job = source.is_job && !brings_own_flink(path, &project);
+            source.is_job = source.is_job && !brings_own_flink(path, project);
             // The deepest directories come last.
-            if let Some(build) = builds
+            if let Some(build) = self
                 .all
                 .iter_mut()
                 .rfind(|build| path.starts_with(&build.directory))
@@ -97,13 +117,7 @@ impl JobBuilds {
                 build.sources.push(source);
             }
         }
-
-        let has_commands =
-            |path: &Path| is_script(path) || is_yaml(path) || path.ends_with("maven.config");
-        for path in files_within(MOST_FILES, &project, has_commands)? {
-            builds.read_commands(path, &read_text(path).unwrap_or_default());
-        }
-        Some(builds)
+        Some(())
     }
 
     /// Notes the images in a script or manifest. If it gives a build another Java, no version is known.
@@ -115,11 +129,15 @@ impl JobBuilds {
         }
 
         let is_image = |line: &&str| {
-            line.len() < 200
+            line.len() < LONGEST_IMAGE_LINE
                 && line.contains("flink")
                 && (line.starts_with("image:") || line.starts_with("FROM "))
         };
-        let lines = text.lines().map(str::trim).filter(is_image).take(10);
+        let lines = text
+            .lines()
+            .map(str::trim)
+            .filter(is_image)
+            .take(MOST_LINES);
         self.image_lines
             .extend(lines.map(|line| (path.to_owned(), line.to_owned())));
     }
@@ -148,7 +166,7 @@ impl SourceFile {
             .filter_map(|line| line.strip_prefix("package")?.strip_prefix([' ', '\t']));
         let parts: Vec<&str> = packages
             .filter_map(|rest| rest.trim().split([' ', ';', '{']).next())
-            .take(10)
+            .take(MOST_LINES)
             .collect();
 
         let has_main = mentions(&[" main(", " extends App"]);

@@ -8,6 +8,9 @@ use crate::io::Bounds;
 /// Further files with requirements are not read.
 const MOST_FILES: usize = 5;
 
+/// Further versions of one package are not checked.
+const MOST_VERSIONS: usize = 10;
+
 /// With these options and settings, `pyflink` can be another package than that of PyPI, or a path.
 const OTHER_SOURCES: [&str; 12] = [
     " -e ",
@@ -80,7 +83,7 @@ pub(super) fn unfitting_version(
     }
 
     // A second version can be the fallback for the first.
-    let versions = requirements.versions_of("apache-flink").take(10);
+    let versions = requirements.versions_of("apache-flink").take(MOST_VERSIONS);
     let faults = versions.map(|version| unsupported_python(image, version.strip_prefix("==")?));
     faults.collect::<Option<Vec<_>>>()?.pop()
 }

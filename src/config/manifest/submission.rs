@@ -131,26 +131,33 @@ impl SubmitCommand {
             })
     }
 
-    /// `None` for a job without a jar, and if a variable can name the class.
+    /// `None` for Python and SQL, and if the command does not show which class runs.
     pub fn jar_job(&self) -> Option<JarJob<'_>> {
-        let words = self.arguments.iter().map(String::as_str);
-        let jar = words.clone().find(|word| word.ends_with(".jar"));
+        let mut words = self.arguments.iter().map(String::as_str);
+        let jar = words.find(|word| word.ends_with(".jar"));
         if self.starts_python() || jar.is_some_and(|jar| jar.starts_with('-') || jar.contains(','))
         {
             return None;
         }
 
-        let class = match self.client {
-            JobClient::Application => words
-                .clone()
-                .skip_while(|word| !["-j", "--job-classname"].contains(word))
-                .nth(1),
-            JobClient::Run => self.value_of(&["-c", "--class"]),
-            JobClient::Sql | JobClient::Gateway => return None,
-        };
-        if self.client == JobClient::Application {
-            return class.is_some().then_some(JarJob { jar, class });
+        match self.client {
+            JobClient::Application => self.application_job(jar),
+            JobClient::Run => self.submitted_job(jar?),
+            JobClient::Sql | JobClient::Gateway => None,
         }
+    }
+
+    /// `standalone-job` needs no jar in its command: it searches the class path.
+    fn application_job<'a>(&'a self, jar: Option<&'a str>) -> Option<JarJob<'a>> {
+        let words = self.arguments.iter().map(String::as_str);
+        let class = words
+            .skip_while(|word| !["-j", "--job-classname"].contains(word))
+            .nth(1);
+        class.is_some().then_some(JarJob { jar, class })
+    }
+
+    fn submitted_job<'a>(&'a self, jar: &'a str) -> Option<JarJob<'a>> {
+        let class = self.value_of(&["-c", "--class"]);
 
         // Behind `-j JAR`, Flink reads further flags. `-C` adds other jars.
         let is_unclear = |word: &str| {
@@ -160,8 +167,15 @@ impl SubmitCommand {
             ["-C", "--classpath", "-j", "--jarfile"].contains(&word)
                 || class.is_none() && may_name_class
         };
-        let mut flags = words.take_while(|word| Some(*word) != jar);
-        (jar.is_some() && !flags.any(is_unclear)).then_some(JarJob { jar, class })
+        let mut flags = self
+            .arguments
+            .iter()
+            .map(String::as_str)
+            .take_while(|word| *word != jar);
+        (!flags.any(is_unclear)).then_some(JarJob {
+            jar: Some(jar),
+            class,
+        })
     }
 
     /// The file with Python or SQL.
