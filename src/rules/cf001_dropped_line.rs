@@ -2,9 +2,9 @@
 
 use super::keys::{is_set_by_variable, unset_severity};
 use super::less_costly::is_in_compose;
-use super::subject::is_placeholder;
 use super::wrapped_values::{WrappedValue, find_wrapped_values};
 use super::{Check, Findings, Rule, Subject};
+use crate::config::placeholder::has_placeholder;
 use crate::config::{NoteKind, Span, java};
 use crate::flink::catalogue::{self, KeyMeaning};
 use crate::report::Severity;
@@ -72,7 +72,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                     foreign.push((owner, note.span));
                 } else if let Some(repair) = repair {
                     dropped.push(DroppedLine::of(subject, note.span, repair.clone()));
-                } else if is_placeholder(line) || line.contains('：') {
+                } else if has_placeholder(line) || line.contains('：') {
                     // CF012 reports the lines of templates, and CF015 those with a wide colon.
                 } else if let Some(key) = option_before_space(subject, line) {
                     let end_of_key = note.span.start + key.len();

@@ -1,9 +1,9 @@
 //! CF011: a line that would have another effect in config.yaml.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Reader;
 use crate::config::migrate::copied;
+use crate::config::placeholder::has_placeholder;
 use crate::flink::upgrade::{OptionChangeKind, Side, changes};
 use crate::flink::version::Version::{V1_19, V1_20};
 use crate::report::Severity;
@@ -44,7 +44,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     }
 
-    let (copy, refused) = copied(subject.config, is_placeholder);
+    let (copy, refused) = copied(subject.config, has_placeholder);
     for entry in refused.iter().map(|index| &subject.config.entries[*index]) {
         findings
             .value(

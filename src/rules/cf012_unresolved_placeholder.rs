@@ -1,9 +1,10 @@
 //! CF012: a placeholder that Flink does not replace.
 
 use super::cf001_dropped_line::belongs_elsewhere;
-use super::subject::is_placeholder;
+use super::ky006_clear_text_secret::is_filled_in_later;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::FaultKind;
+use crate::config::placeholder::has_placeholder;
 use crate::config::{NoteKind, Span};
 use crate::report::Severity;
 use crate::words::counted;
@@ -89,13 +90,14 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     // `flink-daemon.sh` evaluates `env.*` in the shell: `${FLINK_LOG_DIR}` there is resolved.
     let values = subject
         .written()
-        .filter(|e| !e.key.starts_with("env.") && is_placeholder(&e.text()))
+        .filter(|e| !e.key.starts_with("env.") && has_placeholder(&e.text()))
+        .filter(|e| !e.secret || is_filled_in_later(e))
         .map(|e| (e.value_span, Some(e)));
     let lines = subject.config.notes.iter().filter_map(|note| {
         let is_line = matches!(note.kind, NoteKind::NoSeparator(_));
         let line = subject.source.slice(note.span);
         // CF001 reports the lines that belong into a file of Log4j or of the shell.
-        let is_left_over = is_line && is_placeholder(line) && !belongs_elsewhere(line);
+        let is_left_over = is_line && has_placeholder(line) && !belongs_elsewhere(line);
         is_left_over.then_some((note.span, None))
     });
     let mut places: Vec<(Span, _)> = values.chain(lines).collect();

@@ -6,8 +6,8 @@ use super::characters::{
 };
 use super::keys::{option_of_key, unset_severity};
 use super::misread::{Misreading, alphabet_of, misreading, shown_value};
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject, cf016_swallowed_key};
+use crate::config::placeholder::has_placeholder;
 use crate::config::source::line_spans;
 use crate::config::{Entry, Note, NoteKind, Raw, Span, java};
 use crate::flink::catalogue::{KeyMeaning, meaning_of_key};
@@ -61,7 +61,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let swallowed = LazyCell::new(|| cf016_swallowed_key::keys_with_joined_options(subject));
     for entry in subject.config.effective() {
         let text = entry.text();
-        if is_plain_value(&text) || is_placeholder(&text) {
+        if is_plain_value(&text) || has_placeholder(&text) {
             continue;
         }
         // The values of such entries have a line break in the wrong form.

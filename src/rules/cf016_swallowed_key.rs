@@ -4,8 +4,8 @@ use super::joined_options::{JoinedOption, Strictness, find_joined_options};
 use super::keys::option_of_key;
 use super::keys::unset_severity;
 use super::misread::{alphabet_of, misreading, shown_value};
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::placeholder::has_placeholder;
 use crate::config::secrets::is_sensitive;
 use crate::config::source::{floor_boundary, line_spans};
 use crate::config::{Entry, NoteKind, Reader, Span, java};
@@ -63,7 +63,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
 /// The options in the value of an entry.
 fn joined_options(subject: &Subject<'_>, entry: &Entry, text: &str) -> Vec<JoinedOption> {
-    if !text.contains([':', '=']) || is_placeholder(text) || entry.key.starts_with('$') {
+    if !text.contains([':', '=']) || has_placeholder(text) || entry.key.starts_with('$') {
         return Vec::new();
     }
 

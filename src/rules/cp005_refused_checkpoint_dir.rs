@@ -1,9 +1,9 @@
 //! CP005: a directory for checkpoints or savepoints that Flink does not accept.
 
 use super::keys::{shared_directory, storage_hint_text};
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
+use crate::config::placeholder::has_placeholder;
 use crate::flink::options::{self, CHECKPOINT_STORAGE, CHECKPOINTS, SAVEPOINTS, STATE_BACKEND};
 use crate::flink::path::Path;
 use crate::flink::removed_values::writes_files;
@@ -78,7 +78,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
 /// Fails if Flink does not accept a directory for checkpoints or savepoints.
 fn check_directory(directory: &str) -> Result<(), &'static str> {
-    if is_placeholder(directory) {
+    if has_placeholder(directory) {
         return Ok(());
     }
     let path = Path::parse(directory).map_err(|_| "is not a valid path")?;

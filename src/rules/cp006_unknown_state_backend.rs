@@ -1,8 +1,8 @@
 //! CP006: a state backend or checkpoint storage that this Flink version does not have.
 
 use super::ky004_texts::is_class_name;
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::placeholder::has_placeholder;
 use crate::flink::catalogue::{KeyMeaning, meaning_of_key};
 use crate::flink::options::{CHECKPOINT_STORAGE, STATE_BACKEND};
 use crate::flink::removed_values::is_own_storage;
@@ -75,7 +75,7 @@ fn check_storage(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         .any(|name| text.eq_ignore_ascii_case(name));
 
     let is_class = text.contains('.') && is_class_name(&text);
-    if is_known || is_class || is_placeholder(&text) {
+    if is_known || is_class || has_placeholder(&text) {
         return;
     }
     let backend = subject.set(STATE_BACKEND);
@@ -102,7 +102,7 @@ fn check_backend(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let name = text.to_lowercase();
 
     let is_class = text.contains('.') && is_class_name(&text);
-    if is_class || is_placeholder(&text) || known_backends.contains(&name.as_str()) {
+    if is_class || has_placeholder(&text) || known_backends.contains(&name.as_str()) {
         return;
     }
 

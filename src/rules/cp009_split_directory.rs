@@ -1,7 +1,7 @@
 //! CP009: Flink splits a list of local directories at a colon.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::placeholder::has_placeholder;
 use crate::config::{Entry, Span};
 use crate::flink::options::STATE_BACKEND;
 use crate::report::Severity;
@@ -63,7 +63,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
         let text = entry.text();
-        let Some(scheme) = scheme_in(&text).filter(|_| !is_placeholder(&text)) else {
+        let Some(scheme) = scheme_in(&text).filter(|_| !has_placeholder(&text)) else {
             continue;
         };
         reported = Some(entry.key_span);

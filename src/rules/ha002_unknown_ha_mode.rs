@@ -1,7 +1,7 @@
 //! HA002: the HA mode is neither a known mode nor a class name.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject, nearest};
+use crate::config::placeholder::has_placeholder;
 use crate::flink::Version;
 use crate::flink::ha::{HaMode, KUBERNETES_FACTORY};
 use crate::report::Severity;
@@ -44,7 +44,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
     let text = entry.text();
-    if is_class_name(&text) || is_placeholder(&text) || text == OF_VERVERICA {
+    if is_class_name(&text) || has_placeholder(&text) || text == OF_VERVERICA {
         return;
     }
 

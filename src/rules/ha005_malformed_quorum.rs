@@ -1,7 +1,7 @@
 //! HA005: the ZooKeeper client refuses the quorum string, or reads it differently than intended.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::placeholder::has_placeholder;
 use crate::config::{Entry, Reader, Span};
 use crate::flink::ha::HaMode;
 use crate::flink::quorum::{self, Harm, Problem};
@@ -51,7 +51,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
     // No host has a `$` in its name: CF012 reports the placeholder.
-    if is_placeholder(text) || text.contains('$') {
+    if has_placeholder(text) || text.contains('$') {
         return;
     }
 

@@ -2,10 +2,10 @@
 
 use super::ha015_learned_ensemble::is_service;
 use super::ha025_faulty_zoo_cfg::own_zoo_cfg;
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::config::masters::is_loopback;
+use crate::config::placeholder::has_placeholder;
 use crate::flink::ha::HaMode;
 use crate::flink::quorum::{self, Harm};
 use crate::flink::target::Deployment;
@@ -52,7 +52,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     };
     let quorum = quorum::read(text, subject.version());
     let is_broken = quorum.problems.iter().any(|p| p.harm == Harm::Broken);
-    if is_placeholder(text) || quorum.servers.is_empty() || is_broken {
+    if has_placeholder(text) || quorum.servers.is_empty() || is_broken {
         return;
     }
 

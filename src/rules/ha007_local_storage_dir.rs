@@ -1,10 +1,10 @@
 //! HA007: HA data or checkpoints are on a local disk.
 
 use super::keys::{STOP_JOBS_FIRST, shared_directory, storage_hint_text};
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::config::manifest::Disk;
+use crate::config::placeholder::has_placeholder;
 use crate::flink::options;
 use crate::flink::path::Path;
 use crate::flink::target::Deployment;
@@ -243,7 +243,7 @@ fn has_job_manager_container(subject: &Subject<'_>) -> bool {
 fn local_reason(subject: &Subject<'_>, entry: &Entry) -> Option<LocalReason> {
     let text = entry.text();
     let path = Path::parse(&text).ok()?;
-    if is_placeholder(&text) || super::ha008_malformed_storage_dir::problem(&text).is_some() {
+    if has_placeholder(&text) || super::ha008_malformed_storage_dir::problem(&text).is_some() {
         return None;
     }
 

@@ -1,9 +1,9 @@
 //! HA008: `high-availability.storageDir` is not a valid location for its scheme.
 
 use super::keys::{STOP_JOBS_FIRST, may_use_presto};
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::java;
+use crate::config::placeholder::has_placeholder;
 use crate::flink::path::{Path, StorageError, cluster_storage_path};
 use crate::report::Severity;
 
@@ -47,7 +47,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
     let text = entry.text();
-    if is_placeholder(&text) || text.chars().all(java::is_whitespace) {
+    if has_placeholder(&text) || text.chars().all(java::is_whitespace) {
         return;
     }
 

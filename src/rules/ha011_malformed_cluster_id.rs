@@ -1,8 +1,8 @@
 //! HA011: the cluster-id cannot be appended to `high-availability.storageDir`, or leads out of it.
 
 use super::keys::STOP_JOBS_FIRST;
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::placeholder::has_placeholder;
 use crate::flink::ha::HaMode;
 use crate::flink::path::cluster_storage_path;
 use crate::flink::version::Version;
@@ -71,7 +71,7 @@ fn report_znodes(subject: &Subject<'_>, findings: &mut Findings<'_>) -> bool {
         let Err(reason) = check_znodes(&part.value, subject.version()) else {
             continue;
         };
-        if is_placeholder(&part.value) {
+        if has_placeholder(&part.value) {
             continue;
         }
 
@@ -100,7 +100,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
     let id = ha.cluster_id.value.as_str();
-    if is_placeholder(id) {
+    if has_placeholder(id) {
         return;
     }
 

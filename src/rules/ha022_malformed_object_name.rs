@@ -1,8 +1,8 @@
 //! HA022: a cluster-id that is not a valid name in Kubernetes.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Span;
+use crate::config::placeholder::has_placeholder;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -62,7 +62,7 @@ fn uses_cluster_id(subject: &Subject<'_>) -> bool {
 
 fn check_name(name: &str, span: Span, is_used: bool, findings: &mut Findings<'_>) {
     // A program fills in an empty name.
-    if name.is_empty() || is_name(name) || is_placeholder(name) {
+    if name.is_empty() || is_name(name) || has_placeholder(name) {
         return;
     }
     // A chart is rendered with this name, and `helm install` can get a shorter one.

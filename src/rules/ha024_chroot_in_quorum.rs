@@ -1,7 +1,7 @@
 //! HA024: the quorum string has a chroot, which some Flink versions lose.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::placeholder::has_placeholder;
 use crate::flink::ha::HaMode;
 use crate::flink::options;
 use crate::flink::quorum::{self, Harm};
@@ -58,7 +58,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
     let version = subject.version();
     let is_kept = ha.tracker_off && version >= V1_18;
-    if !(V1_15..=V2_2).contains(&version) || is_kept || is_placeholder(text) {
+    if !(V1_15..=V2_2).contains(&version) || is_kept || has_placeholder(text) {
         return;
     }
 

@@ -2,8 +2,8 @@
 
 use super::keys::{is_critical, is_in_effect_anyway, rename};
 use super::nearest::nearest;
-use super::subject::is_placeholder;
 use super::{Findings, Subject};
+use crate::config::placeholder::has_placeholder;
 use crate::config::{Entry, Span};
 use crate::flink::catalogue::{SimilarKey, find_option};
 use crate::flink::convert::check_value;
@@ -183,7 +183,7 @@ fn advice(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey, is_set: boo
 /// True if Flink would refuse the value of an entry for the option `key`.
 fn has_unfit_value(subject: &Subject<'_>, entry: &Entry, key: &str) -> bool {
     let (version, reader) = (subject.version(), subject.target.reader);
-    let spec = find_option(key, version).filter(|_| !is_placeholder(&entry.text()));
+    let spec = find_option(key, version).filter(|_| !has_placeholder(&entry.text()));
     spec.is_some_and(|spec| check_value(&spec, &entry.raw, version, reader).is_err())
 }
 

@@ -3,7 +3,7 @@
 
 use super::Subject;
 use super::keys::plain;
-use super::subject::is_placeholder;
+use crate::config::placeholder::has_placeholder;
 use crate::config::{Entry, Raw, Reader};
 use crate::flink::Version;
 use crate::flink::catalogue::{KeyMeaning, Spec, meaning_of_key};
@@ -23,7 +23,7 @@ pub(super) struct Wrong<'a> {
 
 /// All invalid values of such options, in the order of the file.
 pub(super) fn wrong<'a>(subject: &Subject<'a>) -> Vec<Wrong<'a>> {
-    let entries = plain(subject).filter(|entry| !is_placeholder(&entry.text()));
+    let entries = plain(subject).filter(|entry| !has_placeholder(&entry.text()));
     entries.filter_map(|entry| judge(subject, entry)).collect()
 }
 

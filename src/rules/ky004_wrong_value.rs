@@ -6,8 +6,8 @@ use super::ky004_segment_sizes::check_segment_sizes;
 use super::ky004_state_backend::{check_cache_ratios, is_read_for_each_job};
 use super::ky004_texts::{TEXT_DURATIONS, is_text_of_jobs, own_example};
 use super::ky004_turned_off::advice_for_off;
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject, ky004_named_options as named};
+use crate::config::placeholder::has_placeholder;
 use crate::config::{Config, Entry, Reader, value};
 use crate::flink::catalogue::{self, SetOption, Spec, Type};
 use crate::flink::ha::HaMode;
@@ -95,7 +95,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         };
         // Flink reads such an option only with the name of a thing in its key. KY001 reports a key
         // without it.
-        if is_placeholder(&entry.text()) || spec.suffix || spec.is_pattern() {
+        if has_placeholder(&entry.text()) || spec.suffix || spec.is_pattern() {
             continue;
         }
         let why = convert::check_value(spec, &entry.raw, version, subject.target.reader).err();
@@ -149,7 +149,7 @@ fn limits(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
     let key = why.split('`').nth(1).unwrap_or("");
     let place = subject.config.get(key).unwrap_or(entry);
-    if restart.name(subject.version()).is_some() && !is_placeholder(&place.text()) {
+    if restart.name(subject.version()).is_some() && !has_placeholder(&place.text()) {
         let is_unlimited = key == options::FIXED_ATTEMPTS;
         let help = if is_unlimited {
             "write `2147483647` if there should be no limit"

@@ -3,9 +3,9 @@
 use super::ky006_example_secrets::{
     is_compose_file, is_example_text, is_of_own_server, is_path, is_test_password,
 };
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::masters::is_loopback;
+use crate::config::placeholder::replace_certain_placeholders;
 use crate::config::secrets::{self, HIDDEN};
 use crate::config::{Entry, java};
 use crate::flink::Version;
@@ -77,11 +77,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         }
         let text = entry.text();
-        if is_placeholder(&text)
-            || is_example_text(&text)
-            || is_path(&text)
-            || is_stub(&entries, entry)
-        {
+        if is_example_text(&text) || is_path(&text) || is_stub(&entries, entry) {
             continue;
         }
 
@@ -126,12 +122,25 @@ enum SecretKind {
 /// How the value of an entry is secret. `None` if it is not.
 fn secret_kind(entry: &Entry, version: Version) -> Option<SecretKind> {
     if is_secret(entry, version) {
-        return Some(SecretKind::WholeValue);
+        return (!is_filled_in_later(entry)).then_some(SecretKind::WholeValue);
     }
 
     let is_named = entry.secret && secrets::is_sensitive(&entry.key);
-    let is_inside = !is_named && holds_secret(&without_access_key_ids(&entry.text()));
+    let text = entry.text();
+    let text = without_access_key_ids(&text);
+    // A placeholder for a host or a directory does not excuse the password beside it.
+    let is_inside = !is_named
+        && holds_secret(&text)
+        && holds_secret(&replace_certain_placeholders(&text, HIDDEN));
     is_inside.then_some(SecretKind::PartOfValue)
+}
+
+/// True if a secret value has a placeholder, and not only characters that look like one.
+pub(super) fn is_filled_in_later(entry: &Entry) -> bool {
+    let text = entry.text();
+    // Flink's old parser cuts an expression at a `#`.
+    text.trim_start_matches(['"', '\'']).starts_with("{{")
+        || replace_certain_placeholders(&text, "") != text
 }
 
 /// Where the secret should be instead. This depends on where it is.

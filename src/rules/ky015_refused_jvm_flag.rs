@@ -1,8 +1,8 @@
 //! KY015: a JVM flag with which the JVM does not start, or that it ignores.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
+use crate::config::placeholder::has_placeholder;
 use crate::flink::options::JVM_FLAGS;
 use crate::flink::{Version, java};
 use crate::report::Severity;
@@ -75,7 +75,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 fn split_flags(text: &str) -> Vec<&str> {
     text.split_whitespace()
         .map(|flag| flag.trim_matches(['"', '\'']))
-        .filter(|flag| !is_placeholder(flag) && !flag.contains('$'))
+        .filter(|flag| !has_placeholder(flag) && !flag.contains('$'))
         .collect()
 }
 

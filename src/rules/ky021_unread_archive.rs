@@ -1,7 +1,7 @@
 //! KY021: the History Server reads another directory than the one to which the JobManager writes.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::placeholder::has_placeholder;
 use crate::flink::path::Path;
 use crate::report::Severity;
 
@@ -49,7 +49,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let mut directories = read_text
         .split(',')
         .filter_map(|text| Path::parse(text.trim()).ok());
-    let is_known = !is_placeholder(&directory.path);
+    let is_known = !has_placeholder(&directory.path);
     if !is_known || directories.any(|other| may_be_same(&directory, &other)) {
         return;
     }
@@ -88,7 +88,7 @@ fn may_be_same(one: &Path, other: &Path) -> bool {
     };
 
     // A placeholder can have any value.
-    let is_same_path = is_placeholder(&other.path)
+    let is_same_path = has_placeholder(&other.path)
         || one.path.trim_end_matches('/') == other.path.trim_end_matches('/');
     is_same_path
         && fits(scheme(one).as_deref(), scheme(other).as_deref())

@@ -3,10 +3,10 @@
 use super::host_lines::{
     LineFault, check_host, check_is_text, check_saved_form, check_second_host,
 };
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::java;
 use crate::config::masters::{self, HostLine, clean, is_ipv6};
+use crate::config::placeholder::has_placeholder;
 use crate::flink::Version;
 use crate::flink::ha::HaMode;
 use crate::flink::target::Masters;
@@ -55,7 +55,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
     // The hosts of a template are filled in later.
-    if !is_read || is_placeholder(&masters.source.text) {
+    if !is_read || has_placeholder(&masters.source.text) {
         return;
     }
 

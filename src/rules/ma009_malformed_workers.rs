@@ -3,9 +3,9 @@
 use super::host_lines::{
     LineFault, check_host, check_is_text, check_saved_form, check_second_host,
 };
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::masters::{self, HostLine, clean, is_ipv6};
+use crate::config::placeholder::has_placeholder;
 use crate::flink::target::Masters;
 use crate::report::Severity;
 
@@ -45,7 +45,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
     // The hosts of a template are filled in later.
-    if !subject.is_standalone() || is_placeholder(&workers.source.text) {
+    if !subject.is_standalone() || has_placeholder(&workers.source.text) {
         return;
     }
 

@@ -1,10 +1,10 @@
 //! MA011: one host name for several TaskManagers.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::config::manifest::FaultKind;
 use crate::config::masters::is_loopback;
+use crate::config::placeholder::has_placeholder;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -122,6 +122,6 @@ fn one_host<'a>(subject: &'a Subject<'_>, key: &str) -> Option<&'a Entry> {
     let address = value.trim();
     let is_any_host = ["", "0.0.0.0", "::", "[::]"].contains(&address);
     // `$(POD_IP)` is different in each pod.
-    let is_replaced = is_placeholder(address) || address.contains('$');
+    let is_replaced = has_placeholder(address) || address.contains('$');
     (!is_any_host && !is_replaced && !is_loopback(address)).then_some(entry)
 }

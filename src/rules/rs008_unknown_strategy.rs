@@ -1,7 +1,7 @@
 //! RS008: the Flink version does not know the restart strategy.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject, nearest};
+use crate::config::placeholder::has_placeholder;
 use crate::flink::Version;
 use crate::report::Severity;
 
@@ -39,7 +39,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
     let text = entry.text();
-    if restart.name(version).is_some() || is_placeholder(&text) {
+    if restart.name(version).is_some() || has_placeholder(&text) {
         return;
     }
 

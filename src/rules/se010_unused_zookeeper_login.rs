@@ -1,10 +1,10 @@
 //! SE010: Kerberos is set up for ZooKeeper, but the login contexts lack the one for ZooKeeper.
 
 use super::se001_creator_without_login::{CONTEXTS, logs_in};
-use super::subject::is_placeholder;
 use super::zookeeper_client;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
+use crate::config::placeholder::has_placeholder;
 use crate::flink::ha::HaMode;
 use crate::flink::options::{ACL, KEYTAB};
 use crate::report::Severity;
@@ -79,7 +79,7 @@ fn lacks_login(subject: &Subject<'_>) -> bool {
     };
     let is_filled_later = subject
         .found(CONTEXTS)
-        .is_some_and(|entry| is_placeholder(&entry.text()));
+        .is_some_and(|entry| has_placeholder(&entry.text()));
 
     subject.settings.ha.mode.value == HaMode::ZooKeeper
         && subject.found(KEYTAB).is_some()

@@ -3,7 +3,6 @@
 
 use crate::config::manifest::Object;
 use crate::config::secrets::{self, HIDDEN};
-use crate::config::template_token::has_template_token;
 use crate::config::{Config, Entry, Origin, Reader, Source};
 use crate::flink::catalogue::SetOption;
 use crate::flink::options::{self, RenamedOption};
@@ -162,28 +161,6 @@ pub(super) fn without_secrets(text: &str) -> String {
         Some(before) => format!("{before} ..."),
         None => masked.into_owned(),
     }
-}
-
-/// True if a value has a placeholder that should have been replaced: `${X}`, `{{ x }}`, `{% x %}`,
-/// `%X%`, `__NAME__`, `<%= x %>`, or if it is just `%x%`.
-pub(super) fn is_placeholder(value: &str) -> bool {
-    if has_template_token(value) {
-        return true;
-    }
-    if memchr::memchr2(b'{', b'%', value.as_bytes()).is_none() {
-        return false;
-    }
-
-    let braces = value.find("${").is_some_and(|at| value[at..].contains('}'));
-    let percent = || {
-        let mut parts = value.split('%').skip(1);
-        parts.any(|p| p.len() > 1 && p.bytes().all(|b| b.is_ascii_uppercase() || b == b'_'))
-            && value.matches('%').count() > 1
-    };
-    let whole = value.strip_prefix('%').and_then(|v| v.strip_suffix('%'));
-    let is_word = |text: &str| text.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_');
-    let marks = ["{{", "{%", "<%"].iter().any(|mark| value.contains(mark));
-    braces || marks || percent() || whole.is_some_and(|name| !name.is_empty() && is_word(name))
 }
 
 #[cfg(test)]

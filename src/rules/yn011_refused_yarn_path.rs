@@ -1,7 +1,7 @@
 //! YN011: Flink's YARN client refuses a path of files that it should give to the containers.
 
-use super::subject::is_placeholder;
 use super::{Check, Findings, Rule, Subject};
+use crate::config::placeholder::has_placeholder;
 use crate::config::value::split_escaped;
 use crate::config::yaml::items::{Item, list_items};
 use crate::config::{Entry, Reader};
@@ -78,7 +78,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let paths = paths_of(subject, entry, key);
         let refusal = paths
             .iter()
-            .filter(|path| !is_placeholder(path))
+            .filter(|path| !has_placeholder(path))
             .find_map(|path| check_path(key, path, subject.version()).err());
         if let Some(Refusal { reason, help }) = refusal {
             let message = format!(

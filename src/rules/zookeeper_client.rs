@@ -1,6 +1,7 @@
 //! What the rules about Flink's ZooKeeper client share: its JVM flags, and its two generations.
 
-use super::subject::{Subject, is_placeholder};
+use super::subject::Subject;
+use crate::config::placeholder::has_placeholder;
 use crate::flink::Version;
 use crate::flink::catalogue::{self, KeyMeaning};
 use crate::flink::ha::HaMode;
@@ -34,7 +35,7 @@ pub(super) fn property<'a>(subject: &Subject<'a>, name: &str) -> Option<SystemPr
 pub(super) fn has_unknown_flags(subject: &Subject<'_>) -> bool {
     let is_unknown = |flag: &str| {
         let flag = flag.trim_start_matches(['"', '\'']);
-        !flag.starts_with('-') && (flag.starts_with(['$', '@']) || is_placeholder(flag))
+        !flag.starts_with('-') && (flag.starts_with(['$', '@']) || has_placeholder(flag))
     };
     let mut entries = subject.config.effective();
     entries.any(|entry| {

@@ -46,3 +46,54 @@ fn a_token_in_a_plain_file_is_a_placeholder() {
     assert!(rules("flink-conf.yaml", text, "info").contains(&"CF012".to_owned()));
     assert_eq!(rules("flink-conf.yaml", text, "error"), [""; 0]);
 }
+
+fn has_warning_of_secret(line: &str) -> bool {
+    rules("flink-conf.yaml", &format!("{line}\n"), "warning").contains(&"KY006".to_owned())
+}
+
+#[test]
+fn marks_inside_of_a_password_are_no_placeholder() {
+    for password in ["k9!@XYZ@q7Lm2w", "k9%XY%q7Lm2w", "k9<%q7Lm2w", "k9{{q7Lm2w"] {
+        let line = format!("s3.secret-key: {password}");
+        assert!(has_warning_of_secret(&line), "{line}");
+        assert!(
+            !rules("flink-conf.yaml", &line, "info").contains(&"CF012".to_owned()),
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn only_a_placeholder_for_the_secret_itself_excuses_it() {
+    let lines = [
+        "s3.secret-key: SECRET",
+        "env.java.opts: -Dlogs=OTHER -Ddb.password=SECRET",
+        "metrics.reporter.push.hostUrl: https://wren:SECRET@OTHER:9091",
+    ];
+    for token in [
+        "${WREN}",
+        "${PASSWORD:-}",
+        "$WREN",
+        "{{ wren }}",
+        "<%= wren %>",
+        "__WREN__",
+        "@WREN@",
+        "%WREN%",
+    ] {
+        for line in lines {
+            let with = |secret, other| line.replace("SECRET", secret).replace("OTHER", other);
+            assert!(
+                has_warning_of_secret(&with("k9q7Lm2w", token)),
+                "{line} {token}"
+            );
+            assert!(
+                !has_warning_of_secret(&with(token, "nest")),
+                "{line} {token}"
+            );
+            assert!(
+                !has_warning_of_secret(&with(token, token)),
+                "{line} {token}"
+            );
+        }
+    }
+}

@@ -11,7 +11,7 @@ use crate::config::manifest::{
     ContainerFault, DerivedImage, FaultKind, ImageVersion, JarJob, JobFault, SubmitCommand,
     contains_any, file_name,
 };
-use crate::config::template_token::has_template_token;
+use crate::config::placeholder::has_template_token;
 use crate::flink::java;
 use crate::flink::target::{Completeness, Target};
 use crate::io::{Bounds, ConfigFile};

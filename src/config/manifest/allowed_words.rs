@@ -4,7 +4,7 @@
 use super::object::{API_VERSIONS, Object, meant_word};
 use super::placed_text::PlacedText;
 use super::spec_options::whole_size;
-use crate::config::template_token::has_template_token;
+use crate::config::placeholder::has_template_token;
 use std::ops::RangeInclusive;
 
 /// A field that has one of a few words.

@@ -1,0 +1,118 @@
+//! Recognises the placeholders that a shell, a template engine, sed or a pipeline replaces.
+
+/// The texts that begin and end an expression.
+const BRACKETS: [(&str, &str); 5] = [
+    ("{{", "}}"),
+    ("{%", "%}"),
+    ("<%", "%>"),
+    ("#{", "}#"),
+    ("${", "}"),
+];
+
+/// True if a value has `${X}`, `{{ x }}`, `{% x %}`, `<%= x %>` or a token, or if it is just `%x%`.
+pub fn has_placeholder(value: &str) -> bool {
+    if has_template_token(value) {
+        return true;
+    }
+    if memchr::memchr2(b'{', b'%', value.as_bytes()).is_none() {
+        return false;
+    }
+
+    let has_variable = value.find("${").is_some_and(|at| value[at..].contains('}'));
+    let has_expression = ["{{", "{%", "<%"].iter().any(|mark| value.contains(mark));
+    has_variable || has_expression || has_windows_variable(value) || is_name_in(value, '%')
+}
+
+/// Unlike a token, such a variable can stand inside of a word: `node%ID%`.
+fn has_windows_variable(value: &str) -> bool {
+    let is_name =
+        |part: &str| part.len() > 1 && part.bytes().all(|b| b.is_ascii_uppercase() || b == b'_');
+    value.matches('%').count() > 1 && value.split('%').skip(1).any(is_name)
+}
+
+/// True for `%name%` and `%%name%%`, if `mark` is `%`.
+fn is_name_in(word: &str, mark: char) -> bool {
+    let name = word.trim_matches(mark);
+    word.starts_with(mark)
+        && word.ends_with(mark)
+        && !name.is_empty()
+        && name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_')
+}
+
+/// Replaces the placeholders in a value with a secret. Passwords contain marks by chance, so an
+/// expression must be closed, and `@NAME@` or `%NAME%` must be a whole word.
+pub fn replace_certain_placeholders(value: &str, replacement: &str) -> String {
+    const SEPARATORS: [char; 9] = [' ', '\n', '"', '\'', ':', '=', ';', ',', '&'];
+    // As in `@@NAME@@@host`.
+    const MOST_AT_SIGNS: usize = 5;
+
+    let mut text = value.to_owned();
+    for (start, end) in BRACKETS {
+        text = replace_expressions(&text, start, end, replacement);
+    }
+
+    let words = text.split_inclusive(SEPARATORS).flat_map(|part| {
+        let word = part.trim_end_matches(SEPARATORS);
+        // In a URL, the host follows the password.
+        let passwords = word
+            .match_indices('@')
+            .take(MOST_AT_SIGNS)
+            .map(|(end, _)| &word[..end]);
+        match passwords.chain([word]).find(|word| is_certain_token(word)) {
+            Some(token) => [replacement, &part[token.len()..]],
+            None => ["", part],
+        }
+    });
+    words.collect()
+}
+
+fn is_certain_token(word: &str) -> bool {
+    let is_variable = word.strip_prefix('$').is_some_and(is_upper_name);
+    is_variable
+        || is_name_in(word, '%')
+        || is_name_in(word, '@') && has_name_between(word, "@")
+        || !word.contains('@') && has_name_between(word, "__")
+}
+
+fn replace_expressions(mut text: &str, start: &str, end: &str, replacement: &str) -> String {
+    let mut replaced = String::new();
+    while let Some((before, rest)) = text.split_once(start)
+        && let Some((_, after)) = rest.split_once(end)
+    {
+        replaced.extend([before, replacement]);
+        text = after;
+    }
+    replaced + text
+}
+
+/// True if a text has `__NAME__`, `@NAME@`, `%NAME%` or `#{name}#`.
+pub fn has_template_token(text: &str) -> bool {
+    if !text.contains(['_', '@', '%', '#']) {
+        return false;
+    }
+
+    let has_braces = text
+        .split_once("#{")
+        .is_some_and(|(_, rest)| rest.contains("}#"));
+    has_braces
+        || ["__", "@", "%"]
+            .iter()
+            .any(|mark| has_name_between(text, mark))
+}
+
+/// A mark inside of a word does not count, as in `APP__DB__HOST` or a password.
+fn has_name_between(text: &str, mark: &str) -> bool {
+    text.match_indices(mark).any(|(start, _)| {
+        let name = text[start + mark.len()..].split_once(mark);
+        !text[..start].ends_with(char::is_alphanumeric)
+            && name.is_some_and(|(name, _)| is_upper_name(name))
+    })
+}
+
+fn is_upper_name(name: &str) -> bool {
+    name.len() > 2
+        && name.starts_with(|c: char| c.is_ascii_uppercase())
+        && name
+            .chars()
+            .all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_')
+}
