@@ -1,12 +1,13 @@
 //! Recognises the placeholders that a shell, a template engine, sed or a pipeline replaces.
 
 /// The texts that begin and end an expression.
-const BRACKETS: [(&str, &str); 5] = [
+const BRACKETS: [(&str, &str); 6] = [
     ("{{", "}}"),
     ("{%", "%}"),
     ("<%", "%>"),
     ("#{", "}#"),
     ("${", "}"),
+    ("$(", ")"),
 ];
 
 /// True if a value has `${X}`, `{{ x }}`, `{% x %}`, `<%= x %>` or a token, or if it is just `%x%`.
@@ -42,7 +43,7 @@ fn is_name_in(word: &str, mark: char) -> bool {
 /// Replaces the placeholders in a value with a secret. Passwords contain marks by chance, so an
 /// expression must be closed, and `@NAME@` or `%NAME%` must be a whole word.
 pub fn replace_certain_placeholders(value: &str, replacement: &str) -> String {
-    const SEPARATORS: [char; 9] = [' ', '\n', '"', '\'', ':', '=', ';', ',', '&'];
+    const SEPARATORS: [char; 10] = [' ', '\n', '"', '\'', ':', '=', ';', ',', '&', '/'];
     // As in `@@NAME@@@host`.
     const MOST_AT_SIGNS: usize = 5;
 
@@ -66,11 +67,22 @@ pub fn replace_certain_placeholders(value: &str, replacement: &str) -> String {
     words.collect()
 }
 
+/// Unlike most passwords, a name does not mix small letters with capitals or digits.
 fn is_certain_token(word: &str) -> bool {
-    let is_variable = word.strip_prefix('$').is_some_and(is_upper_name);
-    is_variable
+    const MARKS: [(&str, &str); 4] = [("$", ""), ("<", ">"), ("@", "@"), ("@@", "@@")];
+
+    let is_name = |name: &str| {
+        let has_only =
+            |is_letter: fn(&char) -> bool| name.chars().all(|c| is_letter(&c) || "._-".contains(c));
+        is_upper_name(name)
+            || name.len() > 1
+                && (has_only(char::is_ascii_lowercase) || has_only(char::is_ascii_uppercase))
+    };
+    let mut names = MARKS
+        .iter()
+        .filter_map(|(start, end)| word.strip_prefix(start)?.strip_suffix(end));
+    names.any(is_name)
         || is_name_in(word, '%')
-        || is_name_in(word, '@') && has_name_between(word, "@")
         || !word.contains('@') && has_name_between(word, "__")
 }
 

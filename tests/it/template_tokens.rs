@@ -53,7 +53,13 @@ fn has_warning_of_secret(line: &str) -> bool {
 
 #[test]
 fn marks_inside_of_a_password_are_no_placeholder() {
-    for password in ["k9!@XYZ@q7Lm2w", "k9%XY%q7Lm2w", "k9<%q7Lm2w", "k9{{q7Lm2w"] {
+    for password in [
+        "k9!@XYZ@q7Lm2w",
+        "k9%XY%q7Lm2w",
+        "k9<%q7Lm2w",
+        "k9{{q7Lm2w",
+        "$ingingWren",
+    ] {
         let line = format!("s3.secret-key: {password}");
         assert!(has_warning_of_secret(&line), "{line}");
         assert!(
@@ -74,6 +80,10 @@ fn only_a_placeholder_for_the_secret_itself_excuses_it() {
         "${WREN}",
         "${PASSWORD:-}",
         "$WREN",
+        "$wren",
+        "$(cat wren)",
+        "<wren>",
+        "@db.wren@",
         "{{ wren }}",
         "<%= wren %>",
         "__WREN__",
