@@ -165,7 +165,7 @@ fn without_program(name: &str) -> &str {
     let after_dist = after_flink.strip_prefix("-dist").unwrap_or(after_flink);
 
     // Up to 1.14, the version of Scala stands before the version of Flink.
-    let scala_versions = ["_2.11", "_2.12"].into_iter();
+    let scala_versions = ["_2.10", "_2.11", "_2.12"].into_iter();
     let mut after_scala = scala_versions.filter_map(|scala| after_dist.strip_prefix(scala));
     let version = after_scala.next().unwrap_or(after_dist);
     version.trim_start_matches(['-', '_', ' '])

@@ -123,9 +123,18 @@ impl<'a> MeantOptions<'a> {
         if !has_flat_option && version >= Version::V1_19 {
             return format!("rename the file to config.yaml, which Flink {version} reads as YAML");
         }
-        let example = self.known.first();
-        let example = example.map_or_else(String::new, |key| format!(", for example `{key}: ...`"));
-        format!("write full keys{example} (Flink 1.12-1.20 reads line by line)")
+        let Some(key) = self.known.first() else {
+            return "write full keys, or delete these lines: joined with the outer key, they are no options of Flink".to_owned();
+        };
+        let is_list = catalogue::find_option(key, version).is_some_and(|spec| spec.list);
+        let value = match key.as_str() {
+            "pipeline.jars" | "pipeline.classpaths" => "file:///a.jar;file:///b.jar",
+            _ if is_list => "a;b",
+            _ => "...",
+        };
+        format!(
+            "write full keys, for example `{key}: {value}` (Flink 1.12-1.20 reads line by line)"
+        )
     }
 }
 

@@ -141,16 +141,26 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 fn help_text(subject: &Subject<'_>, option: &str, reason: LocalReason) -> String {
     const VOLUME: &str = "mount one volume that the user flink owns at this path into the containers of JobManager and TaskManagers, or use storage such as s3:// with its plugin";
 
+    // A savepoint on the disk of a container does not survive the change.
+    let savepoints = subject
+        .set(options::SAVEPOINTS)
+        .and_then(|entry| local_reason(subject, entry));
+    let first_step = if savepoints.is_some_and(LocalReason::is_deleted) {
+        "before the change, stop each job with a savepoint outside of the containers, not in the configured directory"
+    } else {
+        STOP_JOBS_FIRST
+    };
+
     let other_way = match reason {
         LocalReason::DiskOfContainer if options::SAVEPOINTS.contains(&option) => {
             return VOLUME.to_owned();
         }
-        LocalReason::DiskOfContainer => return format!("{VOLUME} ({STOP_JOBS_FIRST})"),
+        LocalReason::DiskOfContainer => return format!("{VOLUME} ({first_step})"),
         LocalReason::DiskOfPod => "or mount a persistent volume that all pods share",
         _ => "if the path is shared (NFS), give --assume-shared",
     };
     format!(
-        "use storage that every JobManager can reach, for example `{}` ({STOP_JOBS_FIRST}); {other_way}{}",
+        "use storage that every JobManager can reach, for example `{}` ({first_step}); {other_way}{}",
         shared_directory(subject, directory_name(option)),
         storage_hint_text(subject)
     )

@@ -57,11 +57,16 @@ pub(super) fn report_similar_keys(
     let severities = same
         .iter()
         .map(|(entry, similar)| severity(subject, entry, *similar));
+    let place_hint = if right_entry.is_none() {
+        place_hint_text(subject, entry, similar.key)
+    } else {
+        ""
+    };
     let other_places = others.iter().map(|(entry, _)| entry.key_span);
     let finding = findings
         .entry(severities.max().unwrap_or(Severity::Info), entry, message)
         .also(other_places, "ignored, too")
-        .help(advice(subject, entry, *similar, right_entry.is_some()));
+        .help(advice(subject, entry, *similar, right_entry.is_some()) + place_hint);
 
     if !is_size_with_limits(&entry.key, similar.key) {
         let title = format!("write `{}`", similar.key);
@@ -177,6 +182,31 @@ fn advice(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey, is_set: boo
         format!(
             "correct the name: the most similar option is `{similar_to}`; in Flink {version} it is called `{key}`"
         )
+    }
+}
+
+/// The end of the help if the option `key` would have no effect at the place of the entry.
+fn place_hint_text(subject: &Subject<'_>, entry: &Entry, key: &str) -> &'static str {
+    let processes = &subject.target.started.processes;
+    let is_for_job_manager = !processes.is_empty()
+        && processes
+            .iter()
+            .all(|process| process.is_job_manager() && process.service.is_some());
+    let outer_keys = entry.key.strip_suffix(
+        subject
+            .source
+            .slice(entry.key_span)
+            .trim_matches(['"', '\'']),
+    );
+
+    if key.starts_with("taskmanager.") && is_for_job_manager {
+        "; the TaskManagers need this option, not the JobManager"
+    } else if key != REPORTERS
+        && outer_keys.is_some_and(|outer| outer.ends_with('.') && !key.starts_with(outer))
+    {
+        "; the option belongs at the top level, not into this block"
+    } else {
+        ""
     }
 }
 

@@ -31,7 +31,7 @@ rest.bind-port: 8080-8090
 The server is on 8080.
 
 ## Fix
-Remove `rest.bind-port`: the server then uses `rest.port`.
+Remove `rest.bind-port`: the server then uses `rest.port`. Choose the port that firewalls and containers publish.
 
 ## Flink versions
 All.",
@@ -77,14 +77,21 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         "the REST server listens on {server_port_text}, but clients use port {client_port}"
     );
     // Clients outside of a container use the port that it publishes.
-    let severity = if subject.is_embedded || subject.target.started.is_given_to_container {
-        Severity::Info
+    let is_in_container = subject.is_embedded || subject.target.started.is_given_to_container;
+    let (severity, step) = if is_in_container {
+        (
+            Severity::Info,
+            format!("set `{PORT}` to the port that the container publishes"),
+        )
     } else {
-        Severity::Warning
+        (
+            Severity::Warning,
+            format!("write `{PORT}: {server_port}`: the server then keeps its port"),
+        )
     };
-    let finding = findings.value(severity, bind_port, message).help(format!(
-        "remove `{BIND}`, and set `{PORT}` to the port that clients use"
-    ));
+    let finding = findings
+        .value(severity, bind_port, message)
+        .help(format!("remove `{BIND}`, and {step}"));
     if let Some(port) = port {
         finding.related(port.value_span, "clients use this port");
     }

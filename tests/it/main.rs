@@ -34,6 +34,7 @@ mod field_containers;
 mod field_leftovers;
 mod field_samples;
 mod fitting_help;
+mod followed_help;
 mod formats;
 mod fresh_clone;
 mod given_files;

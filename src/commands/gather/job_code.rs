@@ -5,7 +5,7 @@ use super::cache::Cache;
 use super::containers::read_text;
 use super::file_text::LoadedConfigs;
 use super::files_around::{is_script, is_yaml};
-use super::job_version::{dependency_version, named_version};
+use super::job_version::{built_version, named_version};
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::dockerfile;
 use crate::config::manifest::{FaultKind, contains_any, file_name, path_of_file_uri};
@@ -310,7 +310,7 @@ fn built_for(job: &Path, project: &ProjectFiles) -> Option<NamedVersion> {
     let build_files = project.files.iter().filter(|file| is_build_file(file));
     let versions = build_files.filter(is_above).filter_map(|file| {
         let text = read_text(file)?;
-        let version = named_version(&text).or_else(|| dependency_version(&text))?;
+        let version = built_version(&text)?;
         Some((file.components().count(), version))
     });
     versions.max().map(|(_, version)| version)

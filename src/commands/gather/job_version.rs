@@ -25,7 +25,7 @@ pub(super) fn old_job_version(path: &Path, bounds: &Bounds) -> Option<(Version, 
         .iter()
         .filter_map(|level| level.build_file.as_deref());
     let (version, build_file) =
-        build_files.find_map(|file| Some((named_version(&read_text(file)?)?, file)))?;
+        build_files.find_map(|file| Some((built_version(&read_text(file)?)?, file)))?;
 
     let name = build_file.file_name()?.to_string_lossy().into_owned();
     let is_old = version < ALL[0].into();
@@ -58,8 +58,13 @@ pub(super) fn named_version(text: &str) -> Option<NamedVersion> {
     rests.find_map(leading_version)
 }
 
+/// The Flink version in a property or a dependency of a build file.
+pub(super) fn built_version(text: &str) -> Option<NamedVersion> {
+    named_version(text).or_else(|| dependency_version(text))
+}
+
 /// The version of the first dependency on Flink's streaming API in a `pom.xml`.
-pub(super) fn dependency_version(pom: &str) -> Option<NamedVersion> {
+fn dependency_version(pom: &str) -> Option<NamedVersion> {
     // A project can have a name such as `flink-streaming-jobs`, too.
     let is_of_flink = |rest: &&str| {
         ["java<", "java_", "scala_"]

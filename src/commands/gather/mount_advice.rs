@@ -1,13 +1,58 @@
 //! Says how the options of a file can reach a container, so that Flink still starts.
 
-use super::containers::{DescribedContainer, ImageOrigin, MountedFile, config_names};
+use super::containers::{DescribedContainer, ImageOrigin, MountedFile, config_names, read_text};
 use crate::config::manifest::contains_any;
+use crate::config::masters::is_loopback;
 use crate::config::{Config, Entry};
 use crate::flink::target::Deployment;
 use crate::flink::{Version, java, memory};
 
 /// "mount it at `/opt/flink/conf/config.yaml`"
 pub(super) fn how_to_use_text(
+    container: &DescribedContainer,
+    name: &str,
+    config: &Config,
+    version: Version,
+) -> String {
+    mount_or_variable_text(container, name, config, version) + &wrong_hosts_text(container, config)
+}
+
+/// "; first remove `rest.address`: the host is wrong for these containers", or nothing.
+fn wrong_hosts_text(container: &DescribedContainer, config: &Config) -> String {
+    const OWN_HOST: &str = "taskmanager.host";
+
+    let Some(compose_file) = read_text(&container.path).filter(|_| !container.service.is_empty())
+    else {
+        return String::new();
+    };
+    let is_wrong = |entry: &&Entry| {
+        let host = entry.text().trim().to_owned();
+        if is_loopback(&host) || container.starts_job_manager() && host == container.service {
+            return entry.key == OWN_HOST && container.has_own_localhost;
+        }
+        let is_plain_name = host
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || "-_".contains(c));
+        is_plain_name && !compose_file.contains(&host)
+    };
+
+    let entries = [OWN_HOST, "rest.address"]
+        .into_iter()
+        .filter_map(|key| config.get(key));
+    let keys: Vec<&str> = entries
+        .filter(is_wrong)
+        .map(|entry| entry.key.as_str())
+        .collect();
+    if keys.is_empty() {
+        return String::new();
+    }
+    format!(
+        "; first remove `{}`: the host is wrong for these containers",
+        keys.join("` and `")
+    )
+}
+
+fn mount_or_variable_text(
     container: &DescribedContainer,
     name: &str,
     config: &Config,
