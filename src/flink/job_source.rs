@@ -2,11 +2,11 @@
 //! Java, Scala, Kotlin, Python and SQL, and parses none of them.
 
 use crate::config::manifest::contains_any;
-use std::collections::HashSet;
+use std::collections::HashMap;
 
-/// True if a file can have a job that uses Kafka on a cluster of Flink.
-pub fn is_kafka_job(text: &str) -> bool {
-    contains_any(text, &["kafka", "Kafka"])
+/// True if a file can have a job that uses Kafka or CDC on a cluster of Flink.
+pub fn is_stream_job(text: &str) -> bool {
+    contains_any(text, &["kafka", "Kafka", "-cdc'"])
         && contains_any(text, &["org.apache.flink", "pyflink", "'connector'"])
         && !text.contains("createLocalEnvironment")
 }
@@ -88,9 +88,41 @@ pub fn kafka_addresses(code: &str) -> Vec<&str> {
     addresses.filter(|text| text.contains(':')).collect()
 }
 
-/// True if a job has an unbounded Kafka source, and writes to files.
+/// True if a job reads from Kafka or a CDC table without end, and writes to files.
 pub fn streams_into_files(code: &str) -> bool {
-    const ENDING_TEXTS: [&str; 7] = [
+    let calls = compact(code);
+    let has_sink = calls.contains("filesink.")
+        && contains_any(&calls, &["forrowformat", "forbulkformat"])
+        && contains_any(&calls, &[".sinkto(", ".addsink("]);
+    let inserts_into_files = || {
+        streaming_inserts(code)
+            .values()
+            .any(|connector| connector == "filesystem")
+    };
+
+    !may_end(code) && (has_kafka_source(code) && has_sink || inserts_into_files())
+}
+
+/// Makes the calls of Java and Python look the same.
+fn compact(code: &str) -> String {
+    code.to_lowercase().replace(['_', ' ', '\n', '\\'], "")
+}
+
+pub(super) fn has_kafka_source(code: &str) -> bool {
+    const CALLS: [&str; 4] = [
+        "kafkasource.builder",
+        "kafkasource.<",
+        "newflinkkafkaconsumer",
+        "flinkkafkaconsumer(",
+    ];
+    contains_any(&compact(code), &CALLS)
+}
+
+/// True if a job runs as a batch, or one of its sources has an end.
+pub(super) fn may_end(code: &str) -> bool {
+    const ENDING_TEXTS: [&str; 9] = [
+        "'snapshot'",
+        "mode=batch",
         "\"batch\"",
         "'batch'",
         "batchmode",
@@ -100,28 +132,12 @@ pub fn streams_into_files(code: &str) -> bool {
         "setunbounded(",
     ];
 
-    // The calls of Java and Python then look the same.
-    let lower = code.to_lowercase();
-    let calls = lower.replace(['_', ' ', '\n', '\\'], "");
-    let has_source = contains_any(
-        &calls,
-        &[
-            "kafkasource.builder",
-            "kafkasource.<",
-            "newflinkkafkaconsumer",
-            "flinkkafkaconsumer(",
-        ],
-    );
-    let has_sink = calls.contains("filesink.")
-        && contains_any(&calls, &["forrowformat", "forbulkformat"])
-        && contains_any(&calls, &[".sinkto(", ".addsink("]);
-
-    !contains_any(&calls, &ENDING_TEXTS)
-        && (has_source && has_sink || inserts_stream_into_files(&lower))
+    contains_any(&compact(code), &ENDING_TEXTS)
 }
 
-/// True if one statement of SQL reads a table in Kafka, and writes a table in files.
-fn inserts_stream_into_files(lower_code: &str) -> bool {
+/// The tables that statements of SQL fill from Kafka or a CDC table, each with its connector. The connector is
+/// empty if the code does not show it.
+pub(super) fn streaming_inserts(code: &str) -> HashMap<String, String> {
     const FILLERS: [&str; 5] = ["", "exists", "if", "not", "temporary"];
     const STARTS: [&str; 6] = [
         ";",
@@ -132,27 +148,32 @@ fn inserts_stream_into_files(lower_code: &str) -> bool {
         "sql_query",
     ];
 
-    let text = lower_code.replace("\\n", " ").replace(';', " ; ");
-    let words = text.split(|c: char| !c.is_alphanumeric() && !"_;".contains(c));
+    let text = code.to_lowercase().replace("\\n", " ").replace(';', " ; ");
+    let words = text.split(|c: char| !c.is_alphanumeric() && !"_;-.".contains(c));
+    // A catalog and a database can stand before the name of a table.
+    let words = words.filter_map(|word| word.rsplit('.').next());
     let words: Vec<&str> = words.filter(|word| !FILLERS.contains(word)).collect();
-    let mut statements = words.split(|word| STARTS.contains(word));
+    let statements = words.split(|word| STARTS.contains(word));
 
-    let tables_with = |connector: &str| -> HashSet<&str> {
-        let tables = statements.clone().filter_map(|statement| match statement {
-            ["table", name, rest @ ..] => rest
-                .windows(2)
-                .any(|pair| pair == ["connector", connector])
-                .then_some(*name),
-            _ => None,
-        });
-        tables.collect()
+    let tables = statements.clone().filter_map(|statement| match statement {
+        ["table", name, rest @ ..] => Some((
+            *name,
+            rest.windows(2).rfind(|pair| pair[0] == "connector")?[1],
+        )),
+        _ => None,
+    });
+    let connectors: HashMap<&str, &str> = tables.collect();
+    let connector_of = |table: &str| connectors.get(table).copied().unwrap_or("");
+
+    let reads_stream = |pair: &[&str]| {
+        ["from", "join", "table"].contains(&pair[0])
+            && contains_any(connector_of(pair[1]), &["kafka", "-cdc"])
     };
-    let (topics, files) = (tables_with("kafka"), tables_with("filesystem"));
-
-    let reads_topic =
-        |pair: &[&str]| ["from", "join", "table"].contains(&pair[0]) && topics.contains(pair[1]);
-    statements.any(|statement| match statement {
-        ["into", name, rest @ ..] => files.contains(name) && rest.windows(2).any(reads_topic),
-        _ => false,
-    })
+    let inserts = statements.filter_map(|statement| match statement {
+        ["into", name, rest @ ..] if rest.windows(2).any(reads_stream) => {
+            Some(((*name).to_owned(), connector_of(name).to_owned()))
+        }
+        _ => None,
+    });
+    inserts.collect()
 }

@@ -11,7 +11,7 @@ pub(super) static RULE: Rule = Rule {
     summary: "A job writes a stream into files, and nothing turns checkpoints on: Flink never finishes these files",
     explain: "\
 ## What it checks
-The jobs in the project of a compose file. The rule reports the first that has an unbounded Kafka source, and writes to a
+The jobs in the project of a compose file. The rule reports the first that has an unbounded Kafka source or a CDC table, and writes to a
 `FileSink`, a `StreamingFileSink` or a table with the connector `filesystem`.
 
 The rule is silent if any job, script or configuration of the repository can turn checkpoints on, and for images that are

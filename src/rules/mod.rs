@@ -151,6 +151,7 @@ mod ma025_missing_jar;
 mod ma026_unstartable_job;
 mod ma027_failing_dockerfile;
 mod ma028_unreached_kafka;
+mod ma029_too_few_slots;
 mod merged_findings;
 mod misread;
 pub mod mitigations;
@@ -403,6 +404,7 @@ pub static RULES: &[&Rule] = &[
     &ma026_unstartable_job::RULE,
     &ma027_failing_dockerfile::RULE,
     &ma028_unreached_kafka::RULE,
+    &ma029_too_few_slots::RULE,
     &rs001_disabled_restart::RULE,
     &rs002_implicit_strategy::RULE,
     &rs003_no_default_restart::RULE,

@@ -52,6 +52,7 @@ mod house;
 mod image_defaults;
 mod job_code;
 mod job_jars;
+mod job_slots;
 mod kubernetes;
 mod latest;
 mod layouts;

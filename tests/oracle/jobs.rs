@@ -1,4 +1,4 @@
-//! A streaming job needs checkpoints to finish its files (CP012).
+//! A streaming job needs checkpoints to finish its files (CP012), and slots for its parallelism (MA029).
 
 use crate::jars::class_path;
 use crate::scratch;
@@ -9,11 +9,13 @@ const PROGRAM: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/oracle/Jobs.ja
 const OUTCOMES: &str = "\
 no checkpoints: only hidden .inprogress files
 checkpoints: finished files
+parallelism 3 on 2 slots: no slots
+parallelism 2 on 2 slots: runs
 ";
 
 #[test]
 #[ignore = "needs Flink's jars: tests/run oracle"]
-fn a_stream_needs_checkpoints_for_its_files() {
+fn a_stream_needs_checkpoints_and_slots() {
     for release in ["1.12.5", "2.3.0"] {
         let directory = scratch();
         let jars = [class_path(release), class_path(&format!("{release}/more"))];

@@ -7,6 +7,7 @@ use super::job_code::{JobCode, without_block_comments};
 use super::job_directory::project_of;
 use super::job_jar::cluster_java_fault;
 use super::missing_jars::given_paths;
+use super::needed_slots::too_few_slots;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::manifest::{DerivedImage, JobCheck, JobFault, KafkaBroker, contains_any};
 use crate::flink::job_source::{kafka_addresses, streams_into_files, without_comments};
@@ -34,6 +35,7 @@ pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<JobFa
         // Further volumes do not matter for this check.
         JobCheck::Java => return cluster_java_fault(file, &services),
         JobCheck::Kafka => job_with_host_listener(jobs, &services, &path),
+        JobCheck::Slots => too_few_slots(jobs, &services, &root, &file.bounds),
     };
     fault.filter(|_| {
         !services
@@ -95,7 +97,7 @@ fn own_jobs<'a>(
         vec![project.to_owned()]
     };
 
-    code.kafka_jobs.iter().filter(move |job| {
+    code.stream_jobs.iter().filter(move |job| {
         let mut below = places
             .iter()
             .filter_map(|place| job.strip_prefix(place).ok());
@@ -122,13 +124,10 @@ fn unreached_kafka(broker: &KafkaBroker, job_file: &str, text: &str) -> Option<J
 /// False if the image, a variable or a volume can bring options that the repository at `root` does not have.
 fn shows_options(service: &DescribedContainer, root: &Path) -> bool {
     let derived = service.built_image.as_ref().and_then(DerivedImage::of);
-    let mut targets = service.volumes.iter().map(|volume| &volume.target);
     let mut files = service.config_files.iter().map(|file| &file.host_path);
-    let mounts_options =
-        targets.any(|target| target.starts_with("/opt/flink/conf") && !target.contains("log"));
 
     (service.has_official_image || derived.is_some())
-        && (!mounts_options || files.any(|path| path.starts_with(root) && path.is_file()))
+        && (!service.mounts_options() || files.any(|path| path.starts_with(root) && path.is_file()))
         && !service.variables.hides_properties
         && service.variables.config_directory.is_none()
 }

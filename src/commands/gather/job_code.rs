@@ -9,7 +9,7 @@ use super::job_version::{built_version, named_version};
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::dockerfile;
 use crate::config::manifest::{FaultKind, contains_any, file_name, path_of_file_uri};
-use crate::flink::job_source::is_kafka_job;
+use crate::flink::job_source::is_stream_job;
 use crate::flink::version::NamedVersion;
 use crate::flink::{Version, options, removed_classes};
 use crate::io::ConfigFile;
@@ -59,8 +59,8 @@ const SETS_STORAGE: [&str; 8] = [
 pub(super) struct JobCode {
     /// The files in which a job gets its environment.
     jobs: Vec<PathBuf>,
-    /// The files with code for Flink that uses Kafka.
-    pub(super) kafka_jobs: Vec<PathBuf>,
+    /// The files with code for Flink that uses Kafka or CDC.
+    pub(super) stream_jobs: Vec<PathBuf>,
     /// The scripts, pages and settings that name the interval of checkpoints. `None` if fctl has not read
     /// all of them.
     files_with_interval: Option<Vec<PathBuf>>,
@@ -265,8 +265,8 @@ impl JobCode {
         if lines_with(&text, &STARTS_JOB).next().is_some() {
             self.jobs.push(path.to_owned());
         }
-        if is_kafka_job(&text) {
-            self.kafka_jobs.push(path.to_owned());
+        if is_stream_job(&text) {
+            self.stream_jobs.push(path.to_owned());
         }
         if lines_with(&text, &TURNS_ON).next().is_some() {
             self.turns_checkpoints_on = true;

@@ -50,6 +50,12 @@ impl DescribedContainer {
         self.role == Some(Role::TaskManager)
     }
 
+    /// True if a volume can replace the configuration file of the image.
+    pub(super) fn mounts_options(&self) -> bool {
+        let mut targets = self.volumes.iter().map(|volume| &volume.target);
+        targets.any(|target| target.starts_with("/opt/flink/conf") && !target.contains("log"))
+    }
+
     /// Equal for two containers that see the same files in a directory. `None` for the container's own disk.
     pub(super) fn place_of(&self, path: &str) -> Option<String> {
         let volume = volume_at(&self.volumes, path)?;

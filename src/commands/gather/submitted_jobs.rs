@@ -76,6 +76,41 @@ pub(super) fn submission_fault(file: &ConfigFile, service: &str) -> Option<Fault
     fault.filter(|_| !container.may_have_other_volumes(bounds))
 }
 
+/// The jobs that a service submits whenever it starts. Empty if its command can choose between jobs, or stop one.
+pub(super) fn jobs_at_start(container: &DescribedContainer, bounds: &Bounds) -> Vec<SubmitCommand> {
+    // `()` defines a function, which need not be called.
+    const CHOOSING_TEXTS: [&str; 7] = [
+        "()",
+        "cancel",
+        "case ",
+        "else",
+        "flink stop",
+        "timeout ",
+        "||",
+    ];
+
+    let command = StartedCommand::of(container);
+    let (mut jobs, text) = match command.script(bounds) {
+        Some((_, text)) => (SubmitCommand::in_script(&text), text),
+        None => (
+            SubmitCommand::in_command(&command.words),
+            command.words.join(" "),
+        ),
+    };
+
+    // A condition that ends before the first job only waits for a server.
+    let first_job = ["flink run", "sql-client.sh"]
+        .iter()
+        .filter_map(|client| text.find(client))
+        .min();
+    let mut later_words = text[first_job.unwrap_or(0)..].split([' ', '\t', '\r', '\n', ';']);
+    if contains_any(&text, &CHOOSING_TEXTS) || later_words.any(|word| word == "fi") {
+        return Vec::new();
+    }
+    jobs.truncate(MOST_JOBS);
+    jobs
+}
+
 /// The client that the script or the Dockerfile of a service starts without an address, and the name
 /// of that file. `file` is the compose file.
 pub(super) fn client_in_other_file(

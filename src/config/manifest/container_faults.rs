@@ -219,13 +219,14 @@ fn unchecked_job_code(all: &[ConfiguredContainer<'_>]) -> Option<ContainerFault>
 }
 
 /// The checks of the jobs for the only cluster of a compose file.
-fn job_checks(all: &[ConfiguredContainer<'_>]) -> Option<[ContainerFault; 3]> {
+fn job_checks(all: &[ConfiguredContainer<'_>]) -> Option<[ContainerFault; 4]> {
     let job_manager = only_job_manager(all)?.container;
     let task_manager = all.iter().find(|c| c.is_task_manager())?.container;
     let checks = [
         (JobCheck::Output, job_manager),
         (JobCheck::Kafka, task_manager),
         (JobCheck::Java, job_manager),
+        (JobCheck::Slots, task_manager),
     ];
     job_manager.is_service().then(|| {
         checks.map(|(check, container)| {

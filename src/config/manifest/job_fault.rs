@@ -6,6 +6,27 @@ pub enum JobCheck {
     Output,
     Kafka,
     Java,
+    Slots,
+}
+
+/// What needs the slots of a cluster.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum SlotUse {
+    OwnParallelism {
+        job_file: String,
+    },
+    DefaultParallelism {
+        job_file: String,
+    },
+    /// The `INSERT` statements of one file.
+    Inserts {
+        job_file: String,
+        count: u32,
+    },
+    /// The jobs that services submit when they start.
+    JobsAtStart {
+        count: u32,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -23,6 +44,12 @@ pub enum JobFault {
         needed: u32,
         installed: u32,
         image: String,
+    },
+    /// Streaming jobs need at least `needed` slots, and the cluster has at most `available`.
+    TooFewSlots {
+        usage: SlotUse,
+        needed: u32,
+        available: u32,
     },
     /// No source file has the main class of the job.
     MissingClass {

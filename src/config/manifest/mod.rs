@@ -125,7 +125,7 @@ pub use fields::{Correction, UnknownField};
 pub use flink_container::HADOOP_CLASSPATH;
 pub use image::ImageVersion;
 pub use is_object::is_object;
-pub use job_fault::{JobCheck, JobFault};
+pub use job_fault::{JobCheck, JobFault, SlotUse};
 pub use kafka_broker::KafkaBroker;
 pub use link_related::{OperatorDefaults, link_related};
 pub use memory_limit::MemoryLimit;

@@ -1,0 +1,114 @@
+//! Finds out whether a job is submitted to a cluster. A program that is started directly has a cluster
+//! in its own process.
+
+use super::containers::services_of;
+use super::files_around::{files_around, is_script};
+use super::started_command::StartedCommand;
+use crate::config::manifest::contains_any;
+use crate::io::Bounds;
+use std::path::Path;
+
+/// Further commands of one file are left out.
+const MOST_COMMANDS: usize = 200;
+
+const SQL_CLIENT: &str = "sql-client";
+const JAR_CLIENTS: [&str; 3] = ["flink run", "jars/upload", "standalone-job"];
+const DIRECT_STARTS: [&str; 5] = [
+    "exec:java",
+    "gradlew run",
+    "java -cp",
+    "java -jar",
+    "sbt run",
+];
+const OTHER_TARGETS: [&str; 4] = ["-t local", "kubectl", "kubernetes", "yarn"];
+
+/// The commands that start jobs, in a compose file and in the scripts and pages around it.
+pub(super) struct JobCommands {
+    lines: Vec<String>,
+    /// True if a client can run on the host, where it has a configuration of its own.
+    has_client_on_host: bool,
+}
+
+impl JobCommands {
+    pub(super) fn around(compose_file: &Path, bounds: &Bounds) -> Self {
+        let mut lines: Vec<String> = files_around(compose_file, bounds, is_script)
+            .flat_map(|(_, text)| starting_lines(&text))
+            .collect();
+        let has_client_on_host = lines
+            .iter()
+            .any(|line| !contains_any(line, &[" exec ", "/opt/flink/"]));
+
+        for service in services_of(compose_file, bounds) {
+            lines.extend(starting_lines(
+                &StartedCommand::of(&service)
+                    .words
+                    .join(" ")
+                    .replace('\n', " "),
+            ));
+        }
+        Self {
+            lines,
+            has_client_on_host,
+        }
+    }
+
+    /// True if every job gets the `parallelism.default` of a container.
+    pub(super) fn keep_default_parallelism(&self) -> bool {
+        const CHANGING_TEXTS: [&str; 6] =
+            [" -p ", " -i ", "--init", "parallelism", "jars/upload", "$"];
+        !self.has_client_on_host
+            && !self
+                .lines
+                .iter()
+                .any(|line| contains_any(line, &CHANGING_TEXTS))
+    }
+
+    /// Whether a command submits the job with this file name. `None` for the source of a jar, if there is no
+    /// command at all.
+    pub(super) fn submit(&self, file_name: &str) -> Option<bool> {
+        let (class, extension) = file_name.rsplit_once('.')?;
+        let names_file = |line: &str| {
+            line.split([' ', '/', '"', '\'', '`', ';'])
+                .any(|word| word == file_name)
+        };
+        let may_run_class = |line: &str| {
+            let mut words = line.split(|c: char| !c.is_alphanumeric() && c != '_');
+            !contains_any(line, &[" -c ", "--class", "--job-classname"])
+                || words.any(|word| word == class)
+        };
+
+        let mut lines = self
+            .lines
+            .iter()
+            .filter(|line| !contains_any(line, &OTHER_TARGETS));
+        match extension {
+            "sql" | "py" => Some(lines.any(|line| names_file(line))),
+            _ if self.lines.is_empty() => None,
+            _ => Some(lines.any(|line| {
+                let arguments = JAR_CLIENTS
+                    .iter()
+                    .find_map(|client| line.split_once(client));
+                arguments.is_some_and(|(_, rest)| !rest.contains("-py") && may_run_class(rest))
+            })),
+        }
+    }
+}
+
+fn starting_lines(script: &str) -> Vec<String> {
+    let joined = script.replace('\r', "").replace("\\\n", " ");
+    // A Dockerfile writes a command as a list.
+    let joined = joined.replace("\", \"", " ").replace("\",\"", " ");
+
+    let starts_job = |line: &&str| {
+        !line.trim_start().starts_with('#')
+            && (line.contains(SQL_CLIENT)
+                || contains_any(line, &JAR_CLIENTS)
+                || contains_any(line, &DIRECT_STARTS))
+    };
+    joined
+        .lines()
+        .filter(starts_job)
+        .take(MOST_COMMANDS)
+        .map(str::to_owned)
+        .collect()
+}

@@ -1,0 +1,96 @@
+//! How many slots the source code of a streaming job asks for.
+
+use super::job_source::{has_kafka_source, may_end, streaming_inserts};
+use crate::config::manifest::contains_any;
+
+/// How a program gets its environment.
+const CREATING_CALLS: [&str; 2] = [".getexecutionenvironment", "tableenvironment.create("];
+
+/// What stands before the value of a parallelism.
+const SETTING_STARTS: [&str; 5] = [
+    ".setparallelism(",
+    "parallelism.default,",
+    "parallelism.default=",
+    "resource.default-parallelism,",
+    "resource.default-parallelism=",
+];
+
+/// The jobs that one file starts, and that never end by themselves.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct StreamingJobs {
+    pub count: u32,
+    /// The least parallelism that each job has. `None` if the file leaves it to the client.
+    pub parallelism: Option<u32>,
+}
+
+impl StreamingJobs {
+    /// A program counts as one job. `None` for a file that only helps to build one. `code` has no comments.
+    pub fn of_program(code: &str) -> Option<Self> {
+        let is_streaming = has_kafka_source(code) || !streaming_inserts(code).is_empty();
+        let calls = compact_lines(code);
+        let start = CREATING_CALLS
+            .iter()
+            .filter_map(|call| calls.find(call))
+            .min()?;
+
+        // A function in another file can set the parallelism, too.
+        let passes_environment = contains_any(
+            &calls.replace("create(env", ""),
+            &["(env)", "(env,", ",env)", ",env,"],
+        );
+        let parallelism = least_parallelism(&calls[start..])
+            .or_else(|| (passes_environment || calls.contains("parallelism")).then_some(1));
+        (is_streaming && !may_end(code)).then_some(Self {
+            count: 1,
+            parallelism,
+        })
+    }
+
+    /// Outside of a statement set, each `INSERT` is a job. `code` has no comments.
+    pub fn of_sql(code: &str) -> Option<Self> {
+        // Two statements for one table are often alternatives.
+        let tables = u32::try_from(streaming_inserts(code).len()).ok()?;
+        let text = compact_lines(code);
+        let is_one_job = contains_any(&text, &["statementset", "stopjob", "dml-sync"]);
+
+        let (settings, inserts) = text.split_once("insertinto")?;
+        let parallelism = if inserts.contains("parallelism") {
+            Some(1)
+        } else {
+            least_parallelism(settings)
+        };
+        let count = if is_one_job { 1 } else { tables };
+        (tables > 0 && !may_end(code)).then_some(Self { count, parallelism })
+    }
+}
+
+/// Makes the calls of Java and Python look the same, and keeps the lines.
+fn compact_lines(code: &str) -> String {
+    code.to_lowercase().replace(['_', ' ', '"', '\''], "")
+}
+
+/// The smallest parallelism that the code sets. A computed value, or one behind a condition, counts as 1.
+fn least_parallelism(calls: &str) -> Option<u32> {
+    const CONDITIONS: [&str; 4] = ["case", "if", "switch", "when"];
+
+    let mut may_be_skipped = false;
+    let values = calls.lines().filter_map(|line| {
+        may_be_skipped |= CONDITIONS.iter().any(|word| line.starts_with(word));
+        let is_setting = contains_any(line, &SETTING_STARTS)
+            || contains_any(line, &["defaultparallelism", ".parallelism="]);
+        is_setting.then(|| {
+            fixed_parallelism(line)
+                .filter(|_| !may_be_skipped)
+                .unwrap_or(1)
+        })
+    });
+    values.min()
+}
+
+/// 4 for `env.setparallelism(4);` and `setparallelism.default=4;`.
+fn fixed_parallelism(line: &str) -> Option<u32> {
+    let (_, rest) = SETTING_STARTS
+        .iter()
+        .find_map(|start| line.split_once(start))?;
+    rest.split([')', ';']).next()?.parse().ok()
+}
