@@ -1,13 +1,12 @@
 //! Recognises the placeholders that a shell, a template engine, sed or a pipeline replaces.
 
 /// The texts that begin and end an expression.
-const BRACKETS: [(&str, &str); 6] = [
+const BRACKETS: [(&str, &str); 5] = [
     ("{{", "}}"),
     ("{%", "%}"),
     ("<%", "%>"),
     ("#{", "}#"),
     ("${", "}"),
-    ("$(", ")"),
 ];
 
 /// True if a value has `${X}`, `{{ x }}`, `{% x %}`, `<%= x %>` or a token, or if it is just `%x%`.
@@ -21,7 +20,7 @@ pub fn has_placeholder(value: &str) -> bool {
 
     let has_variable = value.find("${").is_some_and(|at| value[at..].contains('}'));
     let has_expression = ["{{", "{%", "<%"].iter().any(|mark| value.contains(mark));
-    has_variable || has_expression || has_windows_variable(value) || is_name_in(value, '%')
+    has_variable || has_expression || has_windows_variable(value) || is_in_percent_signs(value)
 }
 
 /// Unlike a token, such a variable can stand inside of a word: `node%ID%`.
@@ -31,16 +30,16 @@ fn has_windows_variable(value: &str) -> bool {
     value.matches('%').count() > 1 && value.split('%').skip(1).any(is_name)
 }
 
-/// True for `%name%` and `%%name%%`, if `mark` is `%`.
-fn is_name_in(word: &str, mark: char) -> bool {
-    let name = word.trim_matches(mark);
-    word.starts_with(mark)
-        && word.ends_with(mark)
+/// True for `%name%` and `%%name%%`.
+fn is_in_percent_signs(word: &str) -> bool {
+    let name = word.trim_matches('%');
+    word.starts_with('%')
+        && word.ends_with('%')
         && !name.is_empty()
         && name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_')
 }
 
-/// Replaces the placeholders in a value with a secret. Passwords contain marks by chance, so an
+/// Writes `replacement` for each placeholder. A password can contain marks by chance, so an
 /// expression must be closed, and `@NAME@` or `%NAME%` must be a whole word.
 pub fn replace_certain_placeholders(value: &str, replacement: &str) -> String {
     const SEPARATORS: [char; 10] = [' ', '\n', '"', '\'', ':', '=', ';', ',', '&', '/'];
@@ -67,6 +66,7 @@ pub fn replace_certain_placeholders(value: &str, replacement: &str) -> String {
     words.collect()
 }
 
+/// True for words such as `$NAME`, `$(command`, `<name>` and `@NAME@`.
 /// Unlike most passwords, a name does not mix small letters with capitals or digits.
 fn is_certain_token(word: &str) -> bool {
     const MARKS: [(&str, &str); 4] = [("$", ""), ("<", ">"), ("@", "@"), ("@@", "@@")];
@@ -82,7 +82,8 @@ fn is_certain_token(word: &str) -> bool {
         .iter()
         .filter_map(|(start, end)| word.strip_prefix(start)?.strip_suffix(end));
     names.any(is_name)
-        || is_name_in(word, '%')
+        || word.starts_with("$(")
+        || is_in_percent_signs(word)
         || !word.contains('@') && has_name_between(word, "__")
 }
 

@@ -5,7 +5,7 @@ use super::ky006_example_secrets::{
 };
 use super::{Check, Findings, Rule, Subject};
 use crate::config::masters::is_loopback;
-use crate::config::placeholder::replace_certain_placeholders;
+use crate::config::placeholder::{has_placeholder, replace_certain_placeholders};
 use crate::config::secrets::{self, HIDDEN};
 use crate::config::{Entry, java};
 use crate::flink::Version;
@@ -138,9 +138,12 @@ fn secret_kind(entry: &Entry, version: Version) -> Option<SecretKind> {
 /// True if a secret value has a placeholder, and not only characters that look like one.
 pub(super) fn is_filled_in_later(entry: &Entry) -> bool {
     let text = entry.text();
+    let value = text.trim_start_matches(['"', '\'']);
+    // `$name` in the middle of a value can be a part of the password.
+    let may_be_template = has_placeholder(value) || value.starts_with(['$', '<', '@']);
+
     // Flink's old parser cuts an expression at a `#`.
-    text.trim_start_matches(['"', '\'']).starts_with("{{")
-        || replace_certain_placeholders(&text, "") != text
+    value.starts_with("{{") || may_be_template && replace_certain_placeholders(value, "") != value
 }
 
 /// Where the secret should be instead. This depends on where it is.

@@ -59,6 +59,8 @@ fn marks_inside_of_a_password_are_no_placeholder() {
         "k9<%q7Lm2w",
         "k9{{q7Lm2w",
         "$ingingWren",
+        "k9$(x)q7Lm2w",
+        "k9q7Lm2w=$ab",
     ] {
         let line = format!("s3.secret-key: {password}");
         assert!(has_warning_of_secret(&line), "{line}");

@@ -65,7 +65,7 @@ impl JobCommands {
 
     /// Whether a command submits the job with this file name. `None` for the source of a jar, if there is no
     /// command at all.
-    pub(super) fn submit(&self, file_name: &str) -> Option<bool> {
+    pub(super) fn is_submitted(&self, file_name: &str) -> Option<bool> {
         let (class, extension) = file_name.rsplit_once('.')?;
         let names_file = |line: &str| {
             line.split([' ', '/', '"', '\'', '`', ';'])

@@ -57,7 +57,7 @@ pub(super) fn too_few_slots(
     // People also upload jars in the web UI.
     let is_submitted = |file: &JobFile| {
         commands
-            .submit(file_name(&file.name))
+            .is_submitted(file_name(&file.name))
             .unwrap_or(file.calls_service)
     };
     let too_large = files.iter().filter(|file| {
