@@ -1,8 +1,8 @@
 //! CF014: an unused ignore comment.
 
 use super::ignored_findings::{is_for_rule, is_ignored};
-use super::rule::RuleFilter;
-use super::{Check, Findings, RULES, Rule, Subject, find, nearest};
+use super::rule::{RuleFilter, find_in};
+use super::{Check, Findings, Rule, Subject, nearest};
 use crate::config::ignore_comments::{IgnoreComment, IgnoreComments};
 use crate::config::{Load, Span};
 use crate::flink::target::Completeness;
@@ -40,7 +40,7 @@ All. Flink does not read comments.",
 };
 
 /// Removes the findings that the comments of the file ignore, and reports unused comments.
-fn check(subject: &Subject<'_>, ran: RuleFilter<'_>, found: &mut Vec<Diagnostic>) {
+fn check(subject: &Subject<'_>, rules: &[&Rule], ran: RuleFilter<'_>, found: &mut Vec<Diagnostic>) {
     // `masters` can have ignore comments, too.
     let masters = subject.masters_file.zip(subject.target.masters.as_ref());
     if let Some((file, masters)) = masters {
@@ -55,7 +55,7 @@ fn check(subject: &Subject<'_>, ran: RuleFilter<'_>, found: &mut Vec<Diagnostic>
     // With the other parts of a configuration, or with other values, a rule can find more.
     let is_whole = subject.target.completeness != Completeness::Part;
     let can_judge = |rule: &Rule| is_whole && subject.config.load == Load::Ok && ran(rule);
-    let unused = unused_comments(subject, &can_judge, found);
+    let unused = unused_comments(subject, &|word| why_idle(word, rules, &can_judge), found);
     found.retain(|finding| !is_ignored(comments, subject.file, finding));
     if ran(&RULE) {
         report(subject, &unused, found);
@@ -66,7 +66,7 @@ fn check(subject: &Subject<'_>, ran: RuleFilter<'_>, found: &mut Vec<Diagnostic>
 /// each checks only the comments at its own lines.
 fn unused_comments<'a>(
     subject: &Subject<'a>,
-    can_judge: RuleFilter<'_>,
+    reason_for: &dyn Fn(&str) -> Option<String>,
     found: &[Diagnostic],
 ) -> Vec<(&'a IgnoreComment, String)> {
     let own_findings = found.iter().filter_map(|finding| {
@@ -88,7 +88,7 @@ fn unused_comments<'a>(
     if !subject.is_embedded {
         for comment in &comments.for_file {
             let is_used = |word: &str| all_rules.contains(&word.to_ascii_lowercase());
-            unused.extend(unused_text(comment, &is_used, can_judge).map(|text| (comment, text)));
+            unused.extend(unused_text(comment, &is_used, reason_for).map(|text| (comment, text)));
         }
     }
     for comment in own_line_comments(subject) {
@@ -97,7 +97,7 @@ fn unused_comments<'a>(
             let mut here = by_place.range(reach.start..=reach.end);
             here.any(|(_, findings)| findings.iter().any(|finding| is_for_rule(word, finding)))
         };
-        unused.extend(unused_text(comment, &is_used, can_judge).map(|text| (comment, text)));
+        unused.extend(unused_text(comment, &is_used, reason_for).map(|text| (comment, text)));
     }
     unused
 }
@@ -122,21 +122,19 @@ fn own_line_comments<'a>(subject: &Subject<'a>) -> Vec<&'a IgnoreComment> {
 fn unused_text(
     comment: &IgnoreComment,
     is_used: &dyn Fn(&str) -> bool,
-    can_judge: RuleFilter<'_>,
+    reason_for: &dyn Fn(&str) -> Option<String>,
 ) -> Option<String> {
     if comment.rules.is_empty() {
         return Some("it names no rule".to_owned());
     }
     let unused = comment.rules.iter().filter(|word| !is_used(word));
-    let reasons: Vec<String> = unused
-        .filter_map(|word| why_idle(word, can_judge))
-        .collect();
+    let reasons: Vec<String> = unused.filter_map(|word| reason_for(word)).collect();
     (!reasons.is_empty()).then(|| reasons.join("; "))
 }
 
 /// Why the comment ignores nothing. `None` if the rule did not run.
-fn why_idle(word: &str, ran: RuleFilter<'_>) -> Option<String> {
-    match find(word) {
+fn why_idle(word: &str, rules: &[&Rule], ran: RuleFilter<'_>) -> Option<String> {
+    match find_in(rules, word) {
         // These rules compare several files, so they do not run for a single one.
         Some(rule) if rule.id.starts_with("XF") => None,
         Some(rule) if ran(rule) && matches!(rule.check, Check::Config(_)) => {
@@ -144,7 +142,7 @@ fn why_idle(word: &str, ran: RuleFilter<'_>) -> Option<String> {
         }
         Some(_) => None,
         None => {
-            let known = RULES.iter().flat_map(|rule| [rule.id, rule.name]);
+            let known = rules.iter().flat_map(|rule| [rule.id, rule.name]);
             let near = nearest(word, known);
             let hint = near.map_or_else(String::new, |near| format!(" (did you mean `{near}`?)"));
             Some(format!("no rule is called `{word}`{hint}"))

@@ -1,6 +1,7 @@
 //! Runs the rules about clusters, and sorts their findings.
 
-use super::{Check, ClusterRule, LiveFindings, LiveSubject, RULES, StoreSubject, Topic, find};
+use super::list::{RULES, find};
+use super::{Check, ClusterRule, LiveFindings, LiveSubject, StoreSubject, Topic};
 use crate::report::Diagnostic;
 
 /// Runs every rule about clusters. The worst findings come first.

@@ -27,7 +27,12 @@ pub fn run(
     weaken::remove_or_soften(subject, &mut diagnostics);
     for rule in rules {
         if let Check::Findings(check) = rule.check {
-            check(subject, &|rule| selection.takes(rule), &mut diagnostics);
+            check(
+                subject,
+                rules,
+                &|rule| selection.takes(rule),
+                &mut diagnostics,
+            );
         }
     }
 

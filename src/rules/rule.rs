@@ -6,6 +6,7 @@ use super::live::{LiveFindings, LiveSubject};
 use super::store::StoreSubject;
 use super::subject::Subject;
 use crate::report::{Diagnostic, RuleDescription, Severity};
+use crate::words::usual_word;
 
 /// A rule: its documentation and its function.
 #[derive(Debug)]
@@ -33,7 +34,7 @@ pub enum Check {
     Config(fn(&Subject<'_>, &mut Findings<'_>)),
     /// The findings of the other rules about a configuration file. The filter says which rules are
     /// selected.
-    Findings(fn(&Subject<'_>, RuleFilter<'_>, &mut Vec<Diagnostic>)),
+    Findings(fn(&Subject<'_>, &[&Rule], RuleFilter<'_>, &mut Vec<Diagnostic>)),
     /// A cluster as it was read at one moment.
     Live(fn(&LiveSubject<'_>, &mut LiveFindings<'_>), ClusterRule),
     /// The pointers in ZooKeeper and the files that they point to.
@@ -60,4 +61,13 @@ impl Rule {
             explain: self.explain,
         }
     }
+}
+
+/// The one of `rules` with this id or name.
+pub(super) fn find_in<'a>(rules: &[&'a Rule], text: &str) -> Option<&'a Rule> {
+    let word = usual_word(text);
+    rules
+        .iter()
+        .copied()
+        .find(|rule| rule.id.eq_ignore_ascii_case(&word) || rule.name == word)
 }

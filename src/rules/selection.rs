@@ -48,7 +48,7 @@ fn matches(word: &str, rule: &Rule) -> bool {
 #[cfg(test)]
 mod tests {
     use super::Selection;
-    use crate::rules::RULES;
+    use crate::rules::list::RULES;
 
     #[test]
     fn families_names_and_errors() {

@@ -7,7 +7,7 @@ use clap::error::ErrorKind;
 use clap::{CommandFactory as _, Parser as _};
 use expect_test::expect_file;
 use fctl::cli::Cli;
-use fctl::rules::RULES;
+use fctl::rules::list::RULES;
 use std::path::PathBuf;
 use std::process::Command;
 

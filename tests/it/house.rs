@@ -1,7 +1,7 @@
 //! The house rules that a compiler does not check: purity, sizes, and nothing forgotten.
 
 use crate::support::{files_below, root};
-use fctl::rules::RULES;
+use fctl::rules::list::RULES;
 use std::collections::{BTreeMap, HashSet};
 use std::path::PathBuf;
 

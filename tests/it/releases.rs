@@ -3,7 +3,8 @@
 use crate::rules::{Case, cases};
 use crate::support::{fctl, root};
 use fctl::flink::version::{ALL, Version};
-use fctl::rules::{Check, RULES, Rule};
+use fctl::rules::list::RULES;
+use fctl::rules::{Check, Rule};
 use std::collections::BTreeMap;
 use std::path::Path;
 

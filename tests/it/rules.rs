@@ -2,7 +2,7 @@
 
 use crate::support::{fctl, root};
 use expect_test::expect_file;
-use fctl::rules::RULES;
+use fctl::rules::list::RULES;
 use std::path::{Path, PathBuf};
 
 /// A file, a conf directory, or the snapshot of a cluster, with the arguments beside it.

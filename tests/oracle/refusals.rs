@@ -127,7 +127,10 @@ fn finds(rule: &str, minor: &str, settings: &str) -> bool {
     let severity = match rule {
         // Only Kubernetes' client refuses these times. Flink starts with them, so fctl warns.
         "HA023" => "warning",
-        _ => fctl::rules::find(rule).expect("a rule").severity.name(),
+        _ => fctl::rules::list::find(rule)
+            .expect("a rule")
+            .severity
+            .name(),
     };
     found.iter().any(|finding| finding["severity"] == severity)
 }

@@ -11,7 +11,8 @@ use crate::error::Error;
 use crate::flink::version::NamedVersion;
 use crate::flink::{Version, catalogue, version};
 use crate::plan::switchover::{CHECKS, SwitchoverCheck, check_list};
-use crate::rules::{self, RULES, Rule};
+use crate::rules::list::RULES;
+use crate::rules::{self, Rule};
 
 pub(crate) fn run(args: &Explain) -> Result<Outcome, Error> {
     let Some(name) = &args.what else {
@@ -56,7 +57,7 @@ fn all_pages() -> String {
 
 /// The page of a rule or of a check, or the list of a family of rules.
 fn rules_or_check_text(name: &str) -> Option<String> {
-    if let Some(rule) = rules::find(name) {
+    if let Some(rule) = rules::list::find(name) {
         return Some(rule_page(rule));
     }
     if let Some(check) = check_list::find(name) {

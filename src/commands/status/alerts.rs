@@ -234,7 +234,7 @@ impl StatusRun<'_> {
         if rule.starts_with("ST") {
             return recovery.store.is_some();
         }
-        match rules::find(rule).and_then(|rule| rule.cluster_rule()) {
+        match rules::list::find(rule).and_then(|rule| rule.cluster_rule()) {
             Some(rule) if rule.evidence == Evidence::Rest => has_rest,
             _ => has_znodes || has_rest,
         }

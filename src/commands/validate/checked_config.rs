@@ -288,7 +288,7 @@ pub(crate) fn findings(
         is_embedded: loaded.manifest_part.is_some(),
         fixable: loaded.offsets_match && loaded.source.name != "<stdin>",
     };
-    let mut findings = rules::file_checks::run(rules::RULES, &subject, selection);
+    let mut findings = rules::file_checks::run(rules::list::RULES, &subject, selection);
     soften_by_repository(&subject, &mut findings, || loaded.repository_use());
     if loaded.source.is_rendered() {
         rendered::remove_uncertain(&loaded.source, &mut findings);

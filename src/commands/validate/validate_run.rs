@@ -9,7 +9,8 @@ use crate::error::Error;
 use crate::flink::ClusterIdentity;
 use crate::io::{Beside, ConfigFile};
 use crate::report::{Format, Severity, Style};
-use crate::rules::{RULES, Selection};
+use crate::rules::Selection;
+use crate::rules::list::RULES;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 

@@ -16,7 +16,8 @@ use crate::config::Load;
 use crate::error::{Error, Exit};
 use crate::flink::scenarios::forecast;
 use crate::report::{Diagnostic, File, Format, Report, Severity, Skipped, Style};
-use crate::rules::{RULES, Selection};
+use crate::rules::Selection;
+use crate::rules::list::RULES;
 
 pub(crate) fn run(args: &Scenarios, style: Style, host: &mut Host<'_>) -> Result<Outcome, Error> {
     let loaded = load_config(args, host)?;
