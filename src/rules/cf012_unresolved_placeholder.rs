@@ -7,7 +7,7 @@ use crate::config::manifest::FaultKind;
 use crate::config::placeholder::has_placeholder;
 use crate::config::{NoteKind, Span};
 use crate::report::Severity;
-use crate::words::counted;
+use crate::words::{counted, shortened};
 
 pub(super) static RULE: Rule = Rule {
     id: "CF012",
@@ -109,7 +109,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let what = match first {
         // A message masks it, although the name of a variable is no secret.
         Some(entry) if entry.secret => format!("the value of `{}`", entry.key),
-        Some(entry) => format!("`{}`", subject.shown(entry)),
+        Some(entry) => format!("`{}`", shortened(&subject.shown(entry))),
         None => "this line".to_owned(),
     };
 

@@ -121,18 +121,40 @@ enum SecretKind {
 
 /// How the value of an entry is secret. `None` if it is not.
 fn secret_kind(entry: &Entry, version: Version) -> Option<SecretKind> {
-    if is_secret(entry, version) {
-        return (!is_filled_in_later(entry)).then_some(SecretKind::WholeValue);
+    let has_secret_key = is_secret(entry, version);
+    if has_secret_key && !is_filled_in_later(entry) {
+        return Some(SecretKind::WholeValue);
     }
 
-    let is_named = entry.secret && secrets::is_sensitive(&entry.key);
     let text = entry.text();
+    let is_harmless = if has_secret_key {
+        // The arguments of a command only name the secret.
+        text.trim_start_matches(['"', '\'']).starts_with("$(")
+    } else {
+        entry.secret && secrets::is_sensitive(&entry.key)
+    };
     let text = without_access_key_ids(&text);
-    // A placeholder for a host or a directory does not excuse the password beside it.
-    let is_inside = !is_named
-        && holds_secret(&text)
-        && holds_secret(&replace_certain_placeholders(&text, HIDDEN));
+    // A placeholder for a host or a user does not excuse the password beside it.
+    let is_inside =
+        !is_harmless && holds_secret(&text) && holds_secret(&with_masked_placeholders(&text));
     is_inside.then_some(SecretKind::PartOfValue)
+}
+
+/// The user of a URL gets a name instead of a mask, because one mask covers user and password.
+fn with_masked_placeholders(text: &str) -> String {
+    let masked = replace_certain_placeholders(text, HIDDEN);
+    let start = format!("://{HIDDEN}:");
+
+    // Without `@`, the colon stands between host and port.
+    let mut ends = masked
+        .split(&start)
+        .skip(1)
+        .filter_map(|rest| rest.split(['/', '?', ';', ' ']).next());
+    if ends.any(|end| end.contains('@') && !end.starts_with('$')) {
+        masked.replace(&start, "://user:")
+    } else {
+        masked
+    }
 }
 
 /// True if a secret value has a placeholder, and not only characters that look like one.

@@ -77,6 +77,8 @@ fn only_a_placeholder_for_the_secret_itself_excuses_it() {
         "s3.secret-key: SECRET",
         "env.java.opts: -Dlogs=OTHER -Ddb.password=SECRET",
         "metrics.reporter.push.hostUrl: https://wren:SECRET@OTHER:9091",
+        "metrics.reporter.push.hostUrl: https://${USER}:SECRET@OTHER:9091",
+        "properties.sasl.jaas.config: Login required username=\"${USER}\" realm=\"OTHER\" password=\"SECRET\";",
     ];
     for token in [
         "${WREN}",
@@ -107,5 +109,16 @@ fn only_a_placeholder_for_the_secret_itself_excuses_it() {
                 "{line} {token}"
             );
         }
+    }
+}
+
+#[test]
+fn the_text_beside_a_placeholder_can_be_no_password() {
+    for line in [
+        "s3.secret-key: $(vault get --secret=wren)",
+        "wren.url: postgres://${U}:$P@nest/d",
+        "wren.url: mysql://${HOST}:3306/d?user=wren@nest",
+    ] {
+        assert!(!has_warning_of_secret(line), "{line}");
     }
 }
