@@ -5,7 +5,7 @@ use super::docker_hub::name_on_hub;
 use std::collections::HashMap;
 
 /// A file or directory that a container gets from the host.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct GivenFile {
     /// The path on the host, relative to the compose file or to the context of the image.
     pub source: String,

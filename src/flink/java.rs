@@ -27,14 +27,18 @@ pub fn of_image(image: &ImageVersion) -> Option<u32> {
         return image.java;
     }
 
-    let version = named_version(image)?.known()?;
-    Some(if version <= Version::V1_14 {
+    named_version(image)?.known().map(of_usual_image)
+}
+
+/// The Java version in an official image whose tag names none.
+pub fn of_usual_image(version: Version) -> u32 {
+    if version <= Version::V1_14 {
         8
     } else if version <= Version::V1_20 {
         11
     } else {
         17
-    })
+    }
 }
 
 /// True if Flink's scripts and its YARN client start each JVM with

@@ -161,6 +161,20 @@ impl OtherFile {
     }
 }
 
+/// True for a line or a key of `log4j.properties`.
+pub fn is_log4j_setting(line: &str) -> bool {
+    const BEGINNINGS: [&str; 5] = [
+        "log4j.",
+        "logger.",
+        "rootLogger",
+        "appender.",
+        "monitorInterval",
+    ];
+    BEGINNINGS
+        .iter()
+        .any(|beginning| line.starts_with(beginning))
+}
+
 #[cfg(test)]
 mod tests {
     use super::OtherFile::{self, *};

@@ -7,6 +7,7 @@ use super::{Check, Findings, Rule, Subject};
 use crate::config::placeholder::has_placeholder;
 use crate::config::{NoteKind, Span, java};
 use crate::flink::catalogue::{self, KeyMeaning};
+use crate::flink::other_files::is_log4j_setting;
 use crate::report::Severity;
 use crate::words::counted;
 use std::collections::HashSet;
@@ -138,15 +139,7 @@ enum LineOwner {
 
 impl LineOwner {
     fn of(line: &str) -> Option<Self> {
-        const LOG4J: [&str; 5] = [
-            "log4j.",
-            "logger.",
-            "rootLogger",
-            "appender.",
-            "monitorInterval",
-        ];
-
-        if LOG4J.iter().any(|front| line.starts_with(front)) {
+        if is_log4j_setting(line) {
             return Some(Self::Log4j);
         }
         let (name, _) = line.split_once('=')?;

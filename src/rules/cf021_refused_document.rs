@@ -1,6 +1,7 @@
 //! CF021: a manifest, chart or compose file that its program cannot read.
 
 use super::{Check, Findings, Rule, Subject};
+use crate::config::Span;
 use crate::config::manifest::FaultKind;
 use crate::report::Severity;
 
@@ -63,20 +64,52 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 ),
                 "correct the name, or define it in `templates/_helpers.tpl`",
             ),
-            FaultKind::HyphenInTemplate if is_variable(subject.source.slice(fault.place)) => (
-                "the name of a variable has a hyphen: Helm refuses the chart".to_owned(),
-                "write `_` instead of `-` in each place where the template uses the variable",
-            ),
-            FaultKind::HyphenInTemplate => (
-                "the name of a field has a hyphen: Helm refuses the chart".to_owned(),
-                "rename it, or read a value with `index`: `index .Values \"task-slots\"`",
-            ),
+            FaultKind::HyphenInTemplate => {
+                report_hyphen(subject, findings, fault.place);
+                continue;
+            }
             _ => continue,
         };
         findings
             .at(Severity::Error, fault.place, message)
             .help(help);
     }
+}
+
+fn report_hyphen(subject: &Subject<'_>, findings: &mut Findings<'_>, place: Span) {
+    let name = subject.source.slice(place);
+    let kind = if is_variable(name) {
+        "variable"
+    } else {
+        "field"
+    };
+    let (field, suffix) = name.split_once('-').unwrap_or_default();
+    let appending = format!("`(print {field} \"-{suffix}\")` to append a text");
+    let help = if name.ends_with('-') {
+        "write a blank in front of the last hyphen".to_owned()
+    } else if is_variable(name) {
+        "write `_` instead of `-` in each place where the template uses the variable".to_owned()
+    } else if name.contains(".Release.") || name.contains(".Chart.") {
+        format!("write {appending}")
+    } else {
+        format!(
+            "write `{}` for a value with this name, or {appending}",
+            index_text(name)
+        )
+    };
+
+    let message = format!("the name of a {kind} has a hyphen: Helm refuses the chart");
+    findings.at(Severity::Error, place, message).help(help);
+}
+
+/// `(index .Values "task-manager" "slots")` for `.Values.task-manager.slots`.
+fn index_text(name: &str) -> String {
+    let parts: Vec<&str> = name.split('.').collect();
+    let (start, keys) = parts.split_at(parts.iter().take_while(|part| !part.contains('-')).count());
+
+    let map = start.join(".");
+    let map = if map.is_empty() { "." } else { &map };
+    format!("(index {map} \"{}\")", keys.join("\" \""))
 }
 
 /// True for `$job-name`, and false for `$.Values.job-name`.

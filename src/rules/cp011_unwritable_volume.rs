@@ -1,7 +1,9 @@
-//! CP011: Flink cannot write its checkpoints to the volume of a compose file.
+//! CP011: Flink cannot write to a directory in a container of a compose file.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{Disk, FaultKind, HA_DIRECTORY, LOCAL_DIRECTORIES, path_of_file_uri};
+use crate::config::manifest::{
+    Disk, FaultKind, HA_DIRECTORY, LOCAL_DIRECTORIES, is_host_directory, path_of_file_uri,
+};
 use crate::flink::{Version, options};
 use crate::report::Severity;
 use std::path::Path;
@@ -10,7 +12,7 @@ pub(super) static RULE: Rule = Rule {
     id: "CP011",
     name: "unwritable-volume",
     severity: Severity::Warning,
-    summary: "The volume for checkpoints belongs to root, and Flink runs as another user: jobs with checkpoints fail",
+    summary: "A volume or directory belongs to root, and Flink runs as another user: jobs fail, or a process does not start",
     explain: "\
 ## What it checks
 The local directories for HA data, checkpoints and savepoints, and `state.backend.rocksdb.localdir`, if a compose file
@@ -19,6 +21,10 @@ reports a directory
 
 - on a named volume, if the image has no directory at the place of the volume,
 - in a directory beside the compose file that does not exist.
+
+The same holds for the directories without which a process does not start: `io.tmp.dirs`, `blob.storage.directory`,
+`web.upload.dir` or else `web.tmpdir`, `process.working-dir` and `taskmanager.state.local.root-dirs`. These are also reported
+outside any volume, if they are at a place such as `/data`, where only root can write in Flink's image.
 
 An image that the compose file builds `FROM flink` counts, too, if it keeps the entry point. Up to Flink 2.1, `USER root` and
 `user: root` do not help: the start script changes to the user `flink`. From Flink 1.13 on, it does so for each `command`, so
@@ -67,48 +73,113 @@ All.",
     check: Check::Config(check),
 };
 
+const EXITS: &str = "the container exits at its start";
+
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let mut reported_volumes = Vec::new();
     for fault in &subject.target.started.faults {
         let FaultKind::UnwritableDirectory {
             option,
             mount_path,
             volume,
-            is_host_directory,
+            ..
         } = &fault.kind
         else {
             continue;
         };
+
+        // One finding for the volume is enough, unless it becomes an info for lack of checkpoints.
+        let may_become_info = options::CHECKPOINTS.contains(&option.as_str())
+            && !subject.settings.checkpointing.is_on;
+        let stops_start = !may_become_info && is_needed_at_start(subject, volume);
+        if stops_start {
+            reported_volumes.push(volume.as_str());
+        }
+
         let effect = match option.as_str() {
+            _ if stops_start => EXITS,
             LOCAL_DIRECTORIES => "jobs with RocksDB fail",
             HA_DIRECTORY if reads_results(subject) => "the JobManager does not start",
             HA_DIRECTORY => "the JobManager cannot store jobs",
             _ => "jobs with checkpoints fail",
         };
-        let (message, help) = if *is_host_directory {
-            (
-                format!(
-                    "on Linux, Docker creates the missing directory {volume} for root, and Flink runs as the user flink: {effect}"
-                ),
-                format!(
-                    "create it first, for Flink's user: `mkdir -p {volume} && sudo chown 9999:9999 {volume}`"
-                ),
-            )
-        } else {
-            (
-                format!(
-                    "the volume {volume} belongs to root, and Flink runs as the user flink: {effect}"
-                ),
-                format!(
-                    "build an image with `RUN install -d -o flink -g flink {mount_path}` (as root), and create the volume again"
-                ),
-            )
-        };
+        let (message, help) = message_and_help(volume, mount_path, effect);
         let others = fault.other_places.iter().copied();
         findings
             .at(Severity::Warning, fault.place, message)
             .key(option)
             .help(help + savepoints_hint_text(subject, option, mount_path))
             .also(others, "the same volume");
+    }
+
+    report_start_directories(subject, findings, reported_volumes);
+}
+
+fn is_needed_at_start(subject: &Subject<'_>, source: &str) -> bool {
+    subject
+        .target
+        .started
+        .faults
+        .iter()
+        .any(|fault| match &fault.kind {
+            FaultKind::UnwritableStartDirectory {
+                volume: Some(volume),
+                ..
+            } => volume.source == source,
+            _ => false,
+        })
+}
+
+/// Reports the directories without which a process does not start, unless their volume is `reported`.
+fn report_start_directories<'a>(
+    subject: &Subject<'a>,
+    findings: &mut Findings<'_>,
+    mut reported: Vec<&'a str>,
+) {
+    for fault in &subject.target.started.faults {
+        let FaultKind::UnwritableStartDirectory { option, volume } = &fault.kind else {
+            continue;
+        };
+
+        let (message, help) = match volume {
+            Some(volume) if reported.contains(&volume.source.as_str()) => continue,
+            Some(volume) => {
+                reported.push(volume.source.as_str());
+                message_and_help(&volume.source, &volume.target, EXITS)
+            }
+            None => (
+                format!(
+                    "in Flink's image, only root can write to the directory of `{option}`, and Flink runs as the user flink: {EXITS}"
+                ),
+                "choose a directory below /tmp or /opt/flink, or delete the option".to_owned(),
+            ),
+        };
+        findings
+            .at(Severity::Warning, fault.place, message)
+            .key(option)
+            .help(help);
+    }
+}
+
+fn message_and_help(volume: &str, mount_path: &str, effect: &str) -> (String, String) {
+    if is_host_directory(volume) {
+        (
+            format!(
+                "on Linux, Docker creates the missing directory {volume} for root, and Flink runs as the user flink: {effect}"
+            ),
+            format!(
+                "create it first, for Flink's user: `mkdir -p {volume} && sudo chown 9999:9999 {volume}`"
+            ),
+        )
+    } else {
+        (
+            format!(
+                "the volume {volume} belongs to root, and Flink runs as the user flink: {effect}"
+            ),
+            format!(
+                "build an image with `RUN install -d -o flink -g flink {mount_path}` (as root), and create the volume again"
+            ),
+        )
     }
 }
 

@@ -1,6 +1,7 @@
 //! KY001 for keys that are similar to an option: how bad the mistake is, and what to write instead.
 
 use super::keys::{is_critical, is_in_effect_anyway, rename};
+use super::ky001_corrected_sizes::UnfittingSizes;
 use super::nearest::nearest;
 use super::{Findings, Subject};
 use crate::config::placeholder::has_placeholder;
@@ -25,11 +26,20 @@ const JOB_MANAGER_ADDRESS: &str = "jobmanager.rpc.address";
 /// Names some of the configured reporters. Without it, Flink starts all of them.
 const REPORTERS: &str = "metrics.reporters";
 
+/// With managed memory, `RocksDBResourceContainer` replaces the cache of this size by a shared one.
+pub(super) const BLOCK_CACHE: &str = "state.backend.rocksdb.block.cache-size";
+
+/// The end of the help for an option of the TaskManagers in the service of a JobManager.
+pub const FOR_TASK_MANAGERS: &str = "; the TaskManagers need this option, not the JobManager";
+
+const MANAGED_ROCKSDB: &str = "state.backend.rocksdb.memory.managed";
+
 /// Reports keys with the same mistake in one finding, at the first of them.
 pub(super) fn report_similar_keys(
     subject: &Subject<'_>,
     findings: &mut Findings<'_>,
     same: &[(&Entry, SimilarKey)],
+    sizes: &UnfittingSizes,
 ) {
     let Some(((entry, similar), others)) = same.split_first() else {
         return;
@@ -57,18 +67,19 @@ pub(super) fn report_similar_keys(
     let severities = same
         .iter()
         .map(|(entry, similar)| severity(subject, entry, *similar));
-    let place_hint = if right_entry.is_none() {
-        place_hint_text(subject, entry, similar.key)
-    } else {
-        ""
-    };
+    let mut help = advice(subject, entry, *similar, right_entry.is_some());
+    if right_entry.is_none() {
+        help += place_hint_text(subject, entry, similar.key);
+        help += &sizes.hint_text(same);
+    }
+
     let other_places = others.iter().map(|(entry, _)| entry.key_span);
     let finding = findings
         .entry(severities.max().unwrap_or(Severity::Info), entry, message)
         .also(other_places, "ignored, too")
-        .help(advice(subject, entry, *similar, right_entry.is_some()) + place_hint);
+        .help(help);
 
-    if !is_size_with_limits(&entry.key, similar.key) {
+    if !is_size_with_limits(&entry.key, similar.key) && !is_replaced_cache(subject, similar.key) {
         let title = format!("write `{}`", similar.key);
         finding.fix(title, false, renaming_edits(subject, same));
     }
@@ -164,6 +175,11 @@ fn advice(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey, is_set: boo
             "delete this line, or set `{group}.min` and `{group}.max`: Flink computes the size between them"
         );
     }
+    if is_replaced_cache(subject, key) {
+        return format!(
+            "delete this line: RocksDB takes its cache from the managed memory; `{key}` counts only with `{MANAGED_ROCKSDB}: false`"
+        );
+    }
 
     if has_unfit_value(subject, entry, key) {
         return format!(
@@ -185,6 +201,15 @@ fn advice(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey, is_set: boo
     }
 }
 
+/// True if `key` is the size of a cache that Flink would not use.
+fn is_replaced_cache(subject: &Subject<'_>, key: &str) -> bool {
+    key == BLOCK_CACHE
+        && subject
+            .config
+            .get(MANAGED_ROCKSDB)
+            .is_none_or(|entry| entry.text().eq_ignore_ascii_case("true"))
+}
+
 /// The end of the help if the option `key` would have no effect at the place of the entry.
 fn place_hint_text(subject: &Subject<'_>, entry: &Entry, key: &str) -> &'static str {
     let processes = &subject.target.started.processes;
@@ -200,7 +225,7 @@ fn place_hint_text(subject: &Subject<'_>, entry: &Entry, key: &str) -> &'static 
     );
 
     if key.starts_with("taskmanager.") && is_for_job_manager {
-        "; the TaskManagers need this option, not the JobManager"
+        FOR_TASK_MANAGERS
     } else if key != REPORTERS
         && outer_keys.is_some_and(|outer| outer.ends_with('.') && !key.starts_with(outer))
     {

@@ -1,7 +1,8 @@
 //! KY001: an option that no Flink version has.
 
 use super::keys::{is_critical, plain, unset_severity};
-use super::ky001_similar_keys::{WRITTEN_BY_IMAGES, costs_jobs, report_similar_keys};
+use super::ky001_corrected_sizes::UnfittingSizes;
+use super::ky001_similar_keys::{BLOCK_CACHE, WRITTEN_BY_IMAGES, costs_jobs, report_similar_keys};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::{Entry, value};
 use crate::flink::catalogue::{self, KeyMeaning, SimilarKey, Type};
@@ -47,6 +48,7 @@ The option is called `high-availability.zookeeper.path.root`. The root is `/flin
 The finding names the option with the most similar name. Write that option, or delete the line if it is already set. A
 corrected option takes effect at the next start. If it changes the place of the HA data, as in the example, first stop
 each job with a savepoint, and start it from there afterwards: the cluster does not find the jobs in another place.
+The help also says if corrected memory sizes do not fit into the total.
 
 ## Flink versions
 All. fctl knows the options from the jars in `lib` and `opt` of each version.",
@@ -82,8 +84,14 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         }
     }
 
+    let all: Vec<_> = mistakes
+        .groups
+        .iter()
+        .flat_map(|same| same.entries.iter().copied())
+        .collect();
+    let sizes = UnfittingSizes::after(subject, &all);
     for same in mistakes.groups {
-        report_similar_keys(subject, findings, &same.entries);
+        report_similar_keys(subject, findings, &same.entries, &sizes);
     }
     report_without_similar(subject, findings, without_similar);
 }
@@ -128,7 +136,6 @@ fn check_autoscaler(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 /// The option that an entry means. For a size such as `512m`, this is not the similar option for a
 /// fraction, but the one for a size beside it.
 fn fitting_key(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey) -> Option<SimilarKey> {
-    const BLOCK_CACHE: &str = "state.backend.rocksdb.block.cache-size";
     const OWN_PATTERNS: &str = "classloader.parent-first-patterns.additional";
 
     // This option is for the client of Kafka.

@@ -72,7 +72,7 @@ pub(super) fn check_image_size(
 }
 
 /// The options of a process that surely adds them to the file of Flink's image, with the size in that file.
-fn container_options(subject: &Subject<'_>, process: Process) -> Option<Config> {
+pub(super) fn container_options(subject: &Subject<'_>, process: Process) -> Option<Config> {
     let started = &subject.target.started;
     // A whole file replaces that of the image.
     if !subject.target.is_part || started.is_ignored || started.may_be_overridden {
@@ -88,7 +88,11 @@ fn container_options(subject: &Subject<'_>, process: Process) -> Option<Config> 
 }
 
 /// A total size with which the process starts. Beside a fixed part, a total can also be too large.
-fn fitting_total_mb(subject: &Subject<'_>, process: Process, sizes: &Config) -> Option<u32> {
+pub(super) fn fitting_total_mb(
+    subject: &Subject<'_>,
+    process: Process,
+    sizes: &Config,
+) -> Option<u32> {
     let heap_with = |total: u32| {
         let mut sizes = sizes.clone();
         sizes.overlay(&process.total_option(), &format!("{total}m"));

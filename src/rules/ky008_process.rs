@@ -82,6 +82,18 @@ impl Process {
         self.heap(config, subject)
             .is_ok_and(|heap| heap >= USUAL_HEAP)
     }
+
+    /// True for a TaskManager whose total size leaves little heap for tasks, unless an option asks for that.
+    pub(super) fn lacks_task_heap(self, config: &Config, subject: &Subject<'_>) -> bool {
+        self == Self::TaskManager
+            && config.get("taskmanager.memory.task.heap.size").is_none()
+            && task_manager(
+                config,
+                subject.version(),
+                subject.target.deployment_for_memory(),
+            )
+            .is_ok_and(|memory| memory.task_heap < USUAL_HEAP)
+    }
 }
 
 /// The entries from which Flink calculates the memory of a process. A file can have very many

@@ -30,7 +30,7 @@ of the process.
 and 1728m. Other sizes must not conflict with these, unless the container sets its own.
 
 If the process starts without one of the options, fctl names this option. Otherwise it names the total size that is
-needed at least.
+needed at least. For a TaskManager, that size leaves 128 MiB of heap for the tasks.
 
 The finding is an info if a search finds a file for Flink 1.9 or older, or if the repository gives the file to Apache
 Beam.
@@ -191,7 +191,7 @@ fn report_misfit(
 }
 
 /// ` (with a memory limit of at least 704 MiB)`, if the process needs that with the new size.
-fn limit_text(
+pub(super) fn limit_text(
     subject: &Subject<'_>,
     process: Process,
     config: &Config,
@@ -227,10 +227,10 @@ fn second_total_text(subject: &Subject<'_>, process: Process, config: &Config) -
 }
 
 /// `resource.memory` if the size comes from there. The operator then ignores Flink's own option.
-fn written_name(subject: &Subject<'_>, option: &'static str) -> &'static str {
+pub(super) fn written_name<'a>(subject: &Subject<'_>, option: &'a str) -> &'a str {
     // The entry for a field has no key in the file.
     let is_field = |entry: &Entry| entry.key_span == entry.value_span && !entry.key_span.is_empty();
-    if subject.found(option).is_some_and(is_field) {
+    if subject.config.get(option).is_some_and(is_field) {
         "resource.memory"
     } else {
         option
@@ -288,7 +288,7 @@ fn least_total(
     let works_with = |size: u32| {
         let mut larger = config.clone();
         larger.overlay(option, &format!("{size}m"));
-        process.works(&larger, subject)
+        process.works(&larger, subject) && !process.lacks_task_heap(&larger, subject)
     };
 
     let (mut too_small, mut enough) = (0, 1 << 16);

@@ -164,7 +164,8 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             service,
             section,
             name,
-        } => undefined_message_and_help(service, section, name),
+            defined,
+        } => undefined_message_and_help(service, section, name, defined),
         Refusal::Image(fault) => image_message_and_help(fault, "Docker Compose"),
     }
 }
@@ -178,7 +179,12 @@ fn port_message_and_help(port: u16, [first, second]: &[String; 2]) -> (String, S
     )
 }
 
-fn undefined_message_and_help(service: &str, section: &str, name: &str) -> (String, String) {
+fn undefined_message_and_help(
+    service: &str,
+    section: &str,
+    name: &str,
+    defined: &[String],
+) -> (String, String) {
     let kind = section.trim_end_matches('s');
     let message = format!(
         "{service} uses the {kind} {name}, which does not exist: Docker Compose refuses the file"
@@ -188,5 +194,31 @@ fn undefined_message_and_help(service: &str, section: &str, name: &str) -> (Stri
     } else {
         format!("add {name} below `{section}:` at the end of the file")
     };
+    let help = match meant_name(name, section, defined) {
+        Some(meant) => format!(
+            "write {meant} instead of {name} in each service, if you mean that {kind}; otherwise {help}"
+        ),
+        None => help,
+    };
     (message, help)
+}
+
+/// The defined name that a service probably means.
+fn meant_name<'a>(name: &str, section: &str, defined: &'a [String]) -> Option<&'a str> {
+    // A second network would separate the service from those in the first.
+    if let ("networks", [only]) = (section, defined) {
+        return Some(only);
+    }
+
+    // `kafka2` is not meant for `kafka1`, and `tm_data` not for `jm_data`.
+    let letters = |text: &str| {
+        text.to_lowercase()
+            .replace(['-', '_', '.'], "")
+            .trim_end_matches('s')
+            .to_owned()
+    };
+    defined
+        .iter()
+        .map(String::as_str)
+        .find(|other| letters(other) == letters(name))
 }

@@ -45,27 +45,38 @@ Elasticsearch 3.0.1-1.17 and CDC 3.5.0, and on Flink 1.17.2 to 1.20.5 with Kafka
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
-        let (message, help) = match &fault.kind {
+        let (message, mut help, may_have_pyflink) = match &fault.kind {
             FaultKind::OldConnector {
                 jar,
                 image,
                 failing_use,
                 others,
                 added_by,
+                may_have_pyflink,
             } => (
                 format!(
                     "{added_by} adds {jar} to `{image}`, which is Flink 2: jobs that {failing_use} fail"
                 ),
                 help_for_flink_2_text(jar, others),
+                may_have_pyflink,
             ),
-            FaultKind::OldGuava { jar, image } => (
+            FaultKind::OldGuava {
+                jar,
+                image,
+                may_have_pyflink,
+            } => (
                 format!(
                     "the Dockerfile adds {jar} to `{image}`, which lacks the Guava that it needs: jobs that write to Kafka fail"
                 ),
                 format!("{USE_OLD_IMAGE}, or use a connector for the version of the image"),
+                may_have_pyflink,
             ),
             _ => continue,
         };
+        if *may_have_pyflink {
+            help += "; keep PyFlink at the version of the image";
+        }
+
         findings
             .at(Severity::Warning, fault.place, message)
             .also(fault.other_places.iter().copied(), "the same here")

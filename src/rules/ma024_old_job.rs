@@ -2,6 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::FaultKind;
+use crate::flink::java;
 use crate::flink::version::NamedVersion;
 use crate::report::Severity;
 
@@ -50,6 +51,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             job_file,
             class,
             job_version,
+            job_java,
         } = &fault.kind
         else {
             continue;
@@ -61,11 +63,15 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         );
         findings
             .at(Severity::Warning, fault.place, message)
-            .help(help_text(subject, job_version.as_deref().unwrap_or("1.20")));
+            .help(help_text(
+                subject,
+                job_version.as_deref().unwrap_or("1.20"),
+                *job_java,
+            ));
     }
 }
 
-fn help_text(subject: &Subject<'_>, job_version: &str) -> String {
+fn help_text(subject: &Subject<'_>, job_version: &str, job_java: Option<u32>) -> String {
     /// What the start script in apache/flink-docker knows, each with the first version that has it.
     const FEATURES: [(&str, &str); 2] = [("standalone-job", "1.10"), ("FLINK_PROPERTIES", "1.8")];
     const PLACES: &str = "in each `image` or `FROM` of the cluster";
@@ -79,7 +85,24 @@ fn help_text(subject: &Subject<'_>, job_version: &str) -> String {
             "the image of Flink {job_version} does not know `{feature}`: build the job for a later Flink 1, and name that version {PLACES}"
         ),
         None => format!(
-            "name the Flink version for which the job is built {PLACES}, for example flink:{job_version}"
+            "name the Flink version for which the job is built {PLACES}, for example flink:{job_version}{}",
+            java_text(job_version, job_java).unwrap_or_default()
         ),
     }
+}
+
+/// "-java11", as the end of the image's name. `None` if the usual image can load the job.
+fn java_text(job_version: &str, job_java: Option<u32>) -> Option<String> {
+    let version = NamedVersion::read(job_version)?.known()?;
+    let usual = java::of_usual_image(version);
+    let needed = job_java.filter(|java| *java > usual)?;
+
+    let supported = java::supported(version);
+    if let Some(java) = supported.iter().find(|java| **java >= needed) {
+        return Some(format!("-java{java}"));
+    }
+    let newest = supported.last()?;
+    Some(format!(
+        "-java{newest}, and build the job for Java {newest}"
+    ))
 }

@@ -4,7 +4,7 @@ use super::less_costly::{ABOUT_VOLUMES, FOR_PRODUCTION, is_in_compose, make_info
 use super::ma001_loopback_address::has_one_task_manager;
 use super::repository_use::{RepositoryUse, Sign};
 use super::subject::Subject;
-use crate::config::manifest::{FaultKind, Object};
+use crate::config::manifest::{self, FaultKind, Object};
 use crate::config::masters::is_loopback;
 use crate::flink::target::Deployment;
 use crate::flink::{options, quorum};
@@ -195,8 +195,18 @@ fn only_zookeeper(subject: &Subject<'_>) -> Option<String> {
 
 fn is_host_directory(subject: &Subject<'_>, key: &str) -> bool {
     let mut faults = subject.target.started.faults.iter();
-    faults.any(|fault| {
-        matches!(&fault.kind, FaultKind::UnwritableDirectory { option, is_host_directory: true, .. } if option == key)
+    faults.any(|fault| match &fault.kind {
+        FaultKind::UnwritableDirectory {
+            option,
+            is_host_directory,
+            ..
+        } => *is_host_directory && option == key,
+        FaultKind::UnwritableStartDirectory {
+            option,
+            volume: Some(volume),
+            ..
+        } => option == key && manifest::is_host_directory(&volume.source),
+        _ => false,
     })
 }
 

@@ -147,7 +147,7 @@ fn container_plugins<'a>(subject: &'a Subject<'_>) -> Option<&'a Vec<String>> {
 }
 
 /// The plugins that serve a scheme in this Flink version. `None` for a scheme that needs no plugin.
-fn plugins_for(scheme: &str, version: Version) -> Option<&'static [&'static str]> {
+pub fn plugins_for(scheme: &str, version: Version) -> Option<&'static [&'static str]> {
     let mut known = PLUGINS.iter();
     let (_, plugins) = known.find(|(name, _)| *name == scheme && has_plugin(name, version))?;
     Some(plugins)

@@ -1,7 +1,7 @@
 //! Help must work when somebody follows it word for word, and must be for the right Flink version.
 
 use crate::given_files::{repository, validate};
-use crate::hidden_faults::with_options;
+use crate::hidden_faults::{GIT, cluster, in_compose, with_options};
 
 /// The help of all findings of a rule.
 fn help(rule: &str, files: &[(&str, &str)]) -> String {
@@ -124,4 +124,162 @@ fn a_dependency_shows_an_old_flink_version() {
     };
     assert!(has_error("1.14.6"));
     assert!(!has_error("1.6.1"));
+}
+
+/// The option with a size that a help proposes: `taskmanager.memory.process.size: 2048m`.
+fn proposed_size(help: &str) -> &str {
+    help.split('`')
+        .find(|part| part.contains(".size: "))
+        .expect(help)
+}
+
+#[test]
+fn corrected_sizes_must_fit_together() {
+    let typed = |options| help("KY001", &[("compose.yaml", &with_options(options, ""))]);
+    assert!(typed("taskmanager.memory.managed: 256m").ends_with("managed.size`"));
+
+    let advice = typed("taskmanager.memory.task.heap: 1g\\ntaskmanager.memory.managed: 512m");
+    let errors_with = |total| {
+        let options = format!(
+            "taskmanager.memory.task.heap.size: 1g\\ntaskmanager.memory.managed.size: 512m\\n{total}"
+        );
+        in_compose("KY008", &with_options(&options, ""), &[]).len()
+    };
+    assert_eq!(
+        (errors_with(""), errors_with(proposed_size(&advice))),
+        (1, 0)
+    );
+}
+
+#[test]
+fn a_proposed_size_leaves_heap_for_tasks() {
+    let advice = help(
+        "KY008",
+        &[("flink-conf.yaml", "taskmanager.memory.process.size: 512m\n")],
+    );
+    // The JVM takes 448 MiB. Half of the rest is 256 MiB for the framework and 128 MiB for tasks.
+    assert_eq!(
+        proposed_size(&advice),
+        "taskmanager.memory.process.size: 1217m"
+    );
+}
+
+#[test]
+fn managed_memory_replaces_the_block_cache() {
+    let with = |other| {
+        let options = format!("state.backend.rocksdb.block.cache.size: 256m\n{other}\n");
+        help("KY001", &[("flink-conf.yaml", &options)])
+    };
+    assert!(with("").starts_with("delete this line"));
+    assert!(with("state.backend.rocksdb.memory.managed: false").starts_with("correct the name"));
+}
+
+#[test]
+fn the_proposed_image_can_load_the_job() {
+    let compose = with_options("", "").replace("1.18.1", "latest");
+    for (flink, java, end) in [
+        ("1.14.6", 8, "flink:1.14"),
+        ("1.14.6", 11, "flink:1.14-java11"),
+        ("1.19.1", 16, "flink:1.19-java17"),
+        ("1.16.3", 17, "build the job for Java 11"),
+    ] {
+        let pom = format!(
+            "<project><artifactId>wren</artifactId><properties><flink.version>{flink}</flink.version><maven.compiler.target>{java}</maven.compiler.target></properties></project>"
+        );
+        let job = (
+            "src/main/java/Job.java",
+            "import org.apache.flink.streaming.api.windowing.time.Time;\nTime.seconds(1);\n",
+        );
+        let advice = help(
+            "MA024",
+            &[GIT, ("compose.yaml", &compose), ("pom.xml", &pom), job],
+        );
+        assert!(advice.ends_with(end), "{advice}");
+    }
+}
+
+#[test]
+fn pyflink_changes_with_the_image() {
+    let names_pyflink = |packages| {
+        let text = format!(
+            "FROM flink:2.0\nRUN wget -P lib https://repo.example/flink-sql-connector-kafka-1.17.1.jar\nRUN pip3 install {packages}\n"
+        );
+        help("MA023", &[GIT, ("Dockerfile", &text)]).contains("PyFlink")
+    };
+    assert!(names_pyflink("apache-flink==1.19.1"));
+    assert!(!names_pyflink("awscli"));
+}
+
+#[test]
+fn an_unused_file_can_need_a_plugin() {
+    let with = |others| {
+        let file = ("flink-conf.yaml", "state.checkpoints.dir: s3://wren/a\n");
+        help("CF013", &[("compose.yaml", &cluster(others)), file])
+    };
+    assert!(with("").contains("needs the plugin flink-s3-fs-hadoop"));
+    assert!(
+        !with("environment: [ENABLE_BUILT_IN_PLUGINS=flink-s3-fs-presto-1.18.1.jar]")
+            .contains("plugin")
+    );
+}
+
+#[test]
+fn a_renamed_file_can_name_wrong_hosts() {
+    let compose = cluster("volumes: ['./flink-conf.yaml:/opt/flink/conf/flink-conf.yaml']")
+        .replace("1.18.1", "2.0");
+    let file = (
+        "flink-conf.yaml",
+        "taskmanager.host: localhost\nparallelism.default: 2\n",
+    );
+    assert!(help("CF013", &[("compose.yaml", &compose), file]).contains("first remove"));
+}
+
+#[test]
+fn no_container_misses_a_setting_of_log4j() {
+    let file = (
+        "flink-conf.yaml",
+        "jobmanager.rpc.port: 6123\nrootLogger.level: INFO\n",
+    );
+    assert_eq!(in_compose("CF013", &cluster(""), &[file]), ["info"]);
+}
+
+#[test]
+fn an_undefined_name_can_mean_a_defined_one() {
+    for (used, defined, start) in [
+        (
+            "networks: [wren]",
+            "networks: {nest: }",
+            "write nest instead",
+        ),
+        ("networks: [nest, wren]", "networks: {nest: }", "add wren"),
+        ("depends_on: [job-manager]", "", "write jobmanager instead"),
+        ("volumes: ['data2:/a']", "volumes: {data1: }", "add data2"),
+    ] {
+        let advice = help("MA020", &[("compose.yaml", &(cluster(used) + defined))]);
+        assert!(advice.starts_with(start), "{advice}");
+    }
+}
+
+#[test]
+fn a_field_with_a_hyphen_gets_its_own_expression() {
+    for (name, expected) in [
+        (
+            ".Values.task-manager.slots ",
+            "`(index .Values \"task-manager\" \"slots\")`",
+        ),
+        (".task-slots ", "`(index . \"task-slots\")`"),
+        (
+            ".Release.Name-wren ",
+            "write `(print .Release.Name \"-wren\")`",
+        ),
+        (".Values.slots-", "a blank"),
+    ] {
+        let template = "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nspec:\n  flinkConfiguration:\n    taskmanager.numberOfTaskSlots: {{ NAME}}\n".replace("NAME", name);
+        let files = [
+            ("Chart.yaml", "apiVersion: v2\nname: wren\nversion: 1.0.0\n"),
+            ("values.yaml", "slots: 1\n"),
+            ("templates/flink.yaml", &template),
+        ];
+        assert!(help("CF021", &files).contains(expected), "{name}");
+    }
 }

@@ -466,3 +466,43 @@ fn a_third_slash_hides_the_name_node() {
     assert_eq!(check("hdfs://namenode:9000"), NONE);
     assert_eq!(check("hdfs:///namenode"), NONE);
 }
+
+#[test]
+fn an_image_from_a_variable_can_lack_a_plugin() {
+    let with = |image, variables| {
+        let compose = with_options("state.checkpoints.dir: s3://wren/a", "");
+        in_compose(
+            "XF004",
+            &compose.replace("flink:1.18.1", image),
+            &[(".env", variables)],
+        )
+    };
+    assert_eq!(with("${IMAGE:-flink:1.18.1}", ""), ["warning"]);
+    assert_eq!(
+        with("${FLINK_IMAGE}", "FLINK_IMAGE=flink:1.18.1"),
+        ["warning"]
+    );
+    assert_eq!(
+        with("${IMAGE:-flink:1.18.1}", "IMAGE=wren/flink:1.18.1"),
+        NONE
+    );
+    assert_eq!(with("${IMAGE:-flink:1.18.1}", "# IMAGE=wren"), NONE);
+    assert_eq!(with("${IMAGE:-flink}", ""), NONE);
+}
+
+#[test]
+fn a_variable_can_name_the_plugin() {
+    let compose = with_options("state.checkpoints.dir: s3://wren/a", "")
+        .replace("{FLINK", "{ENABLE_BUILT_IN_PLUGINS: '${JAR}', FLINK");
+    assert_eq!(in_compose("XF004", &compose, &[]), NONE);
+}
+
+#[test]
+fn the_source_of_a_volume_can_have_a_colon() {
+    for source in ["${NEST:-/srv}", "${NEST:?missing}", "C:\\nest", "C:/nest"] {
+        let options =
+            "execution.checkpointing.interval: 1min\\nstate.checkpoints.dir: file:///nest/a";
+        let compose = with_options(options, &format!("volumes: ['{source}:/nest']"));
+        assert_eq!(in_compose("HA007", &compose, &[]), NONE, "{source}");
+    }
+}

@@ -94,6 +94,7 @@ mod services;
 mod show;
 mod sizes;
 mod spread_manifests;
+mod start_directories;
 mod start_script;
 mod started_commands;
 mod status;

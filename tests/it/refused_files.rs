@@ -102,7 +102,7 @@ fn only_a_value_can_be_read_with_index() {
         finding["help"]
             .as_str()
             .expect("a text")
-            .contains("`index`")
+            .contains("`(index ")
     };
     assert!(advises_index("{{ .Values.work-dir }}"));
     assert!(advises_index("{{ $.Values.work-dir }}"));

@@ -51,6 +51,7 @@ mod sessions;
 mod sites;
 mod soak;
 mod soak_defaults;
+mod start_directories;
 mod states;
 mod storage_faults;
 mod store;

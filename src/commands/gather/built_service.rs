@@ -1,16 +1,30 @@
 //! What follows for a service of a compose file from the Dockerfile of its image.
 
+use super::small_file::read_text;
 use crate::config::dockerfile::{BuiltImage, GivenFile};
 use crate::config::manifest::{
     ComposeService, ContainerUser, DerivedImage, ImageMaker, ImageVersion, OWNER_PROGRAMS,
-    contains_any, is_host_directory,
+    contains_any, is_host_directory, is_official_by_default,
 };
+use std::path::Path;
 
 /// Makes the process one of Flink's own image, as far as the Dockerfile changes nothing about it.
-pub(super) fn complete_process(service: &mut ComposeService, image: Option<&BuiltImage>) {
-    let (Some(process), true) = (&mut service.process, service.is_built) else {
+pub(super) fn complete_process(
+    service: &mut ComposeService,
+    image: Option<&BuiltImage>,
+    directory: &Path,
+) {
+    let Some(process) = &mut service.process else {
         return;
     };
+    if !service.is_built {
+        // The compose file alone does not show an image that comes from a variable.
+        let is_official = |name| is_official_by_default(name) && !may_set_variable(directory, name);
+        if !process.is_prepared && service.image.as_deref().is_some_and(is_official) {
+            process.plugins = service.plugins.take();
+        }
+        return;
+    }
 
     let derived = image.and_then(DerivedImage::of);
     process.image_maker = if derived.is_some_and(DerivedImage::edits_no_options) {
@@ -24,6 +38,28 @@ pub(super) fn complete_process(service: &mut ComposeService, image: Option<&Buil
     if derived.is_some_and(DerivedImage::keeps_file_systems) && !process.is_prepared {
         process.plugins = service.plugins.take();
     }
+}
+
+/// True if a script, a page or an example of `.env` in a directory names the first variable of an image.
+fn may_set_variable(directory: &Path, image: &str) -> bool {
+    const MOST_FILES: usize = 20;
+
+    let variable = image
+        .split_once("${")
+        .and_then(|(_, rest)| rest.split([':', '-']).next());
+    variable.is_some_and(|variable| {
+        let entries = std::fs::read_dir(directory).into_iter().flatten().flatten();
+        let files = entries.filter(|entry| {
+            contains_any(
+                &entry.file_name().to_string_lossy(),
+                &["Makefile", ".sh", ".md", ".env"],
+            )
+        });
+        files
+            .take(MOST_FILES)
+            .filter_map(|entry| read_text(&entry.path()))
+            .any(|text| text.contains(variable))
+    })
 }
 
 /// The user with which the container of a service starts.

@@ -13,11 +13,12 @@ use super::job_code::JobCode;
 use super::job_directory::job_directory_fault;
 use super::missing_jars::missing_jar;
 use super::missing_paths::{is_missing_context, is_missing_file};
-use super::readers::{ServiceFile, find_built_service, find_service};
+use super::readers::{ServiceFile, find_service};
 use super::replaced_script::{add_replaced_scripts, dockerfile_program};
 use super::s3_server::missing_s3_option;
 use super::scaled_service::scaling_fault;
 use super::service_directories::unwritable_directories;
+use super::start_directories::unwritable_start_directories;
 use super::submitted_jobs::{client_in_other_file, submission_fault};
 use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
@@ -206,7 +207,8 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
 /// Adds what the files around a compose file say about its services.
 fn complete_services(file: &ConfigFile, manifest: &mut Manifest, is_merged: impl Fn() -> bool) {
     for inner in &mut manifest.inner {
-        complete_built_processes(file, inner);
+        complete_processes(file, inner);
+        add_start_directory_fault(file, inner);
         add_storage_faults(file, inner);
 
         let mut entries = inner.config.entries.iter();
@@ -282,11 +284,35 @@ fn add_storage_faults(file: &ConfigFile, inner: &mut EmbeddedConfig) {
     }
 }
 
-/// Gives the processes with a built image what is known from its Dockerfile.
-fn complete_built_processes(file: &ConfigFile, inner: &mut EmbeddedConfig) {
+/// Adds a directory in `FLINK_PROPERTIES` without which one of the services does not start.
+fn add_start_directory_fault(file: &ConfigFile, inner: &mut EmbeddedConfig) {
+    if inner.form != Form::Appended {
+        return;
+    }
+
+    let services = inner
+        .started
+        .processes
+        .iter()
+        .filter_map(|process| find_service(file, process.service.as_deref()?));
+    // With another configuration file than that of the image, the variable can be without effect.
+    let services: Vec<_> = services
+        .filter(|c| !c.mounts_options() && c.variables.config_directory.is_none())
+        .collect();
+    let containers: Vec<_> = services.iter().map(AsRef::as_ref).collect();
+    inner.started.faults.extend(unwritable_start_directories(
+        &containers,
+        &inner.config,
+        &file.bounds,
+    ));
+}
+
+/// Gives the processes what is known about their image from its Dockerfile, or from the file `.env`.
+fn complete_processes(file: &ConfigFile, inner: &mut EmbeddedConfig) {
     for process in &mut inner.started.processes {
         let service = process.service.as_deref();
-        let container = service.and_then(|service| find_built_service(file, service));
+        let container = service.and_then(|service| find_service(file, service));
+        let container = container.filter(|c| c.is_built || !c.has_official_image);
         let Some((container, known)) = container
             .as_ref()
             .and_then(|c| Some((c, c.process.as_ref()?)))
@@ -296,6 +322,10 @@ fn complete_built_processes(file: &ConfigFile, inner: &mut EmbeddedConfig) {
 
         let process = Arc::make_mut(process);
         process.plugins.clone_from(&known.plugins);
+        if !container.is_built {
+            continue;
+        }
+
         process.calls_itself = known.calls_itself;
         if let Some(image) = image_with_base_options(container)
             && !process.mounts_config()

@@ -6,7 +6,7 @@ use super::copy_source::{expanded, path_in_context};
 use super::copy_target::{CONFIG_DIRECTORIES, path_in_image};
 use super::directory_names::{DirectoryNames, is_resource};
 use super::project_files::root_above;
-use crate::config::decode;
+pub(super) use super::small_file::read_text;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage, GivenFile};
 use crate::config::manifest::{
@@ -14,16 +14,13 @@ use crate::config::manifest::{
     ImageVariables, ImageVersion, Role, read_services,
 };
 use crate::flink::Version;
-use crate::io::{self, Bounds};
+use crate::io::Bounds;
 use std::cell::{LazyCell, RefCell};
 use std::collections::HashMap;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Component, Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
-
-/// Larger files were not written by people.
-const MOST_BYTES: u64 = 512 * 1024;
 
 /// How many directories above that of a configuration count.
 const MOST_LEVELS: usize = 5;
@@ -328,16 +325,6 @@ fn is_about_flink(text: &str) -> bool {
     text.contains("flink") || text.contains("FLINK")
 }
 
-/// The text of a file. `None` for a link: it could lead to a file that nobody meant.
-pub(super) fn read_text(path: &Path) -> Option<String> {
-    let metadata = path.symlink_metadata().ok()?;
-    if !metadata.is_file() || metadata.len() > MOST_BYTES {
-        return None;
-    }
-    let bytes = io::read_file(path).ok()?;
-    Some(decode::decode_text(&bytes).text.into_owned())
-}
-
 /// The container of a service, with the files that its Dockerfile copies.
 fn service_container(
     path: &Path,
@@ -355,7 +342,7 @@ fn service_container(
     let origin = ImageOrigin::of(&service, built_image);
     let root_volumes = built_service::root_volumes(&service, built_image);
     let user = built_service::first_user(&service, built_image);
-    built_service::complete_process(&mut service, built_image);
+    built_service::complete_process(&mut service, built_image, directory);
     let mut files = Vec::new();
     let mut words = service.words;
     // An image that is built only has this name. A version in it is a good guess.

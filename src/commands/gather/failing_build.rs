@@ -3,8 +3,8 @@
 use super::containers::{DescribedContainer, normalized, read_text, services_of};
 use super::copy_source::{is_plain_source, is_written_file, path_in_context};
 use super::files_around::{is_never_created, may_be_merged};
-use super::job_code::JobCode;
 use super::missing_paths::{exists_from_root, has_files};
+use super::old_job::old_job_fault;
 use super::python_package::{other_package, unfitting_version};
 use super::readers::find_service;
 use super::unexplained_copy::unexplained_copy;
@@ -120,7 +120,7 @@ fn old_job(file: &ConfigFile, container: &DescribedContainer) -> Option<FaultKin
         && !container.writes_old_file
         && read_text(container.dockerfile.as_deref()?)?.contains(&format!("FROM {}", built.base))
         && DerivedImage::of(built).is_some_and(DerivedImage::keeps_start_script);
-    is_checked.then(|| JobCode::around(file).old_job_fault(&base.image))?
+    is_checked.then(|| old_job_fault(file, &base.image))?
 }
 
 /// Reports a TaskManager whose Flink version fits no JobManager of its compose file.

@@ -8,7 +8,7 @@ use super::files_around::{is_script, is_yaml};
 use super::job_version::{built_version, named_version};
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::dockerfile;
-use crate::config::manifest::{FaultKind, contains_any, file_name, path_of_file_uri};
+use crate::config::manifest::{contains_any, file_name, path_of_file_uri};
 use crate::flink::job_source::is_stream_job;
 use crate::flink::version::NamedVersion;
 use crate::flink::{Version, options, removed_classes};
@@ -77,11 +77,11 @@ pub(super) struct JobCode {
     /// The places that jobs choose for their checkpoints, each with the files of these jobs. `None` stands
     /// for all places that are no fixed directory in a container.
     pub(super) directories: BTreeMap<Option<String>, Vec<PathBuf>>,
-    /// The name of the first file that uses a class of Flink 1 only, and that class. `None` also if the
+    /// The first file that uses a class of Flink 1 only, and that class. `None` also if the
     /// job can be for another cluster of the repository.
-    old_job: Option<(String, &'static str)>,
+    pub(super) old_job: Option<(PathBuf, &'static str)>,
     /// The Flink version in the nearest build file above that job.
-    old_job_version: Option<NamedVersion>,
+    pub(super) old_job_version: Option<NamedVersion>,
 }
 
 /// Notes what jobs do about checkpoints. Reading code takes long, so this function does it only
@@ -249,17 +249,6 @@ impl JobCode {
             .then_some(name)
     }
 
-    /// The fault of a JobManager with an image of Flink 2.
-    pub(super) fn old_job_fault(&self, image: &str) -> Option<FaultKind> {
-        let (job_file, class) = self.old_job.clone()?;
-        Some(FaultKind::OldJob {
-            image: image.to_owned(),
-            job_file,
-            class,
-            job_version: self.old_job_version.map(|version| version.to_string()),
-        })
-    }
-
     fn add_file(&mut self, path: &Path) {
         let text = without_block_comments(&read_text(path).unwrap_or_default());
         if lines_with(&text, &STARTS_JOB).next().is_some() {
@@ -286,9 +275,8 @@ impl JobCode {
         }
 
         if self.old_job.is_none() {
-            let name = path.file_name().unwrap_or_default().to_string_lossy();
             let class = removed_classes::first_used(&text);
-            self.old_job = class.map(|class| (name.into_owned(), class));
+            self.old_job = class.map(|class| (path.to_owned(), class));
         }
     }
 }

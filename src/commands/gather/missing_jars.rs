@@ -100,7 +100,12 @@ fn mounted_old_connector(services: &[&DescribedContainer]) -> Option<FaultKind> 
     let mut official = services.iter().filter(|service| service.has_official_image);
     official.find_map(|service| {
         let jars: Vec<&str> = sources_in_lib(service).map(file_name).collect();
-        connector_for_flink_1(&jars, service.image.as_ref()?, "a volume")
+        connector_for_flink_1(
+            &jars,
+            service.image.as_ref()?,
+            service.built_image.as_ref(),
+            "a volume",
+        )
     })
 }
 

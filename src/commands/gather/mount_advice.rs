@@ -4,8 +4,11 @@ use super::containers::{DescribedContainer, ImageOrigin, MountedFile, config_nam
 use crate::config::manifest::contains_any;
 use crate::config::masters::is_loopback;
 use crate::config::{Config, Entry};
+use crate::flink::options::recovery_directories;
+use crate::flink::path::Path;
 use crate::flink::target::Deployment;
 use crate::flink::{Version, java, memory};
+use crate::rules::xf004_missing_plugin::plugins_for;
 
 /// "mount it at `/opt/flink/conf/config.yaml`"
 pub(super) fn how_to_use_text(
@@ -14,7 +17,32 @@ pub(super) fn how_to_use_text(
     config: &Config,
     version: Version,
 ) -> String {
-    mount_or_variable_text(container, name, config, version) + &wrong_hosts_text(container, config)
+    mount_or_variable_text(container, name, config, version)
+        + &preparations_text(container, config, version)
+}
+
+/// What else must change before the container gets these options, as the end of the help.
+fn preparations_text(container: &DescribedContainer, config: &Config, version: Version) -> String {
+    wrong_hosts_text(container, config)
+        + &plugin_text(container, config, version).unwrap_or_default()
+}
+
+/// "; s3:// also needs the plugin flink-s3-fs-hadoop". `None` if the files of the container name or mount one.
+fn plugin_text(
+    container: &DescribedContainer,
+    config: &Config,
+    version: Version,
+) -> Option<String> {
+    recovery_directories(config, version).find_map(|entry| {
+        let scheme = Path::parse(&entry.text()).ok()?.scheme?;
+        let plugins = plugins_for(&scheme, version)?;
+
+        let files = container.dockerfile.iter().chain([&container.path]);
+        let is_named = files
+            .filter_map(|file| read_text(file))
+            .any(|text| contains_any(&text, plugins) || text.contains(":/opt/flink/plugins"));
+        (!is_named).then(|| format!("; {scheme}:// also needs the plugin {}", plugins[0]))
+    })
 }
 
 /// "; first remove `rest.address`: the host is wrong for these containers", or nothing.
@@ -73,6 +101,16 @@ fn mount_or_variable_text(
 
 /// "write the options into a `config.yaml` ...", for a file with a name that this version does not read.
 pub(super) fn how_to_rename_text(
+    container: &DescribedContainer,
+    file: &MountedFile,
+    config: &Config,
+    version: Version,
+) -> String {
+    rename_or_variable_text(container, file, config, version)
+        + &preparations_text(container, config, version)
+}
+
+fn rename_or_variable_text(
     container: &DescribedContainer,
     file: &MountedFile,
     config: &Config,

@@ -9,6 +9,7 @@ use super::mount_advice::{how_to_rename_text, how_to_use_text};
 use super::one_sided_file::one_sided_option;
 use super::s3_server::missing_s3_option;
 use super::service_directories::{unshared_directory, unwritable_directories};
+use super::start_directories::unwritable_start_directories;
 use super::unknown_host::unknown_host;
 use crate::config::decode;
 use crate::config::manifest::{
@@ -148,6 +149,7 @@ impl FileReaders {
         let containers: Vec<_> = readers.map(|reader| reader.container.as_ref()).collect();
         let faults = &mut target.started.faults;
         faults.extend(unwritable_directories(&containers, config, bounds));
+        faults.extend(unwritable_start_directories(&containers, config, bounds));
         faults.extend(unshared_directory(&containers, config, bounds));
         faults.extend(missing_s3_option(&containers, config, bounds));
         faults.extend(one_sided_option(&containers, config, bounds));
@@ -522,14 +524,6 @@ pub(super) fn has_old_file(file: &ConfigFile, service: &str) -> bool {
         let mut files = container.config_files.iter();
         files.any(|file| file.path.ends_with(CONFIG_NAMES[0]))
     })
-}
-
-/// The container of a service whose image is built. `file` is the compose file.
-pub(super) fn find_built_service(
-    file: &ConfigFile,
-    service: &str,
-) -> Option<Rc<DescribedContainer>> {
-    find_service(file, service).filter(|container| container.is_built)
 }
 
 impl DescribedContainer {

@@ -108,16 +108,25 @@ pub(super) fn directory_for_root(
     path: &str,
     bounds: &Bounds,
 ) -> Option<FaultKind> {
-    let volume = volume_at(&container.volumes, path)?;
-    let is_host_directory = is_host_directory(&volume.source);
-    let is_for_root = container.root_volumes.contains(volume)
-        && (!is_host_directory || is_created_by_docker(&container.path, &volume.source, bounds));
-
-    is_for_root.then(|| FaultKind::UnwritableDirectory {
+    let volume = root_volume_at(container, path, bounds)?;
+    Some(FaultKind::UnwritableDirectory {
         option: option.to_owned(),
         mount_path: volume.target.clone(),
         volume: volume.source.clone(),
-        is_host_directory,
+        is_host_directory: is_host_directory(&volume.source),
+    })
+}
+
+/// The volume with a directory, if Docker creates it for root.
+pub(super) fn root_volume_at<'a>(
+    container: &'a DescribedContainer,
+    path: &str,
+    bounds: &Bounds,
+) -> Option<&'a GivenFile> {
+    volume_at(&container.volumes, path).filter(|volume| {
+        container.root_volumes.contains(volume)
+            && (!is_host_directory(&volume.source)
+                || is_created_by_docker(&container.path, &volume.source, bounds))
     })
 }
 

@@ -8,6 +8,7 @@ use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker, ImageVersi
 use crate::config::masters::is_loopback;
 use crate::config::{Config, Entry};
 use crate::flink::catalogue::key_in_version;
+use crate::flink::other_files::is_log4j_setting;
 use crate::flink::same_value::is_default;
 use crate::flink::shipped::is_supplied_by_image;
 use crate::flink::target::{FactSource, FileRole};
@@ -298,7 +299,7 @@ fn lost_options<'a>(
     let entries = config.effective().filter(matters);
     let mut lost: Vec<&str> = entries
         .map(|entry| entry.key.as_str())
-        .filter(|key| !is_set(key))
+        .filter(|key| !is_set(key) && !is_log4j_setting(key))
         .collect();
 
     let is_important = |key: &str| IMPORTANT_OPTIONS.iter().any(|start| key.starts_with(start));

@@ -4,8 +4,8 @@
 use super::containers::{normalized, read_text};
 use super::file_text::FileText;
 use super::files_around::{has_word, is_script, is_yaml};
-use super::job_code::JobCode;
 use super::kustomize;
+use super::old_job::old_job_fault;
 use super::project_files::ProjectFiles;
 use super::project_image::base_image;
 use crate::config::dockerfile::is_dockerfile_name;
@@ -76,7 +76,7 @@ fn resolve_project_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
             fault.kind = absent_plugins_of_base(jars, &base.image)?;
         }
         FaultKind::UncheckedJobs { image } => {
-            fault.kind = JobCode::around(file).old_job_fault(image)?;
+            fault.kind = old_job_fault(file, image)?;
         }
         _ => {}
     }

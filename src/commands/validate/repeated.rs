@@ -2,6 +2,7 @@
 //! service, for example. Its finding is reported once, at the first place.
 
 use crate::report::{Diagnostic, FindingLocation, Label, Report};
+use crate::rules::ky001_similar_keys::FOR_TASK_MANAGERS;
 use std::collections::HashMap;
 
 /// At most this many further places are kept for one finding.
@@ -39,11 +40,17 @@ impl Identity {
     fn of(part: &PartOfFile<'_>, finding: &Diagnostic) -> Option<Self> {
         let (file, span) = finding.site.in_file()?;
         let (file, span) = (part.report.files.get(file)?, span?);
+        // Its message names a volume, on which several options can have their directories.
+        let text = if finding.rule == "CP011" {
+            ""
+        } else {
+            file.source.slice(span)
+        };
         let is_secret = finding.rule == "KY006";
         (is_secret || !part.is_cluster && can_be_merged(finding.rule)).then(|| Self {
             rule: finding.rule,
             message: finding.message.to_string(),
-            text: file.source.slice(span).to_owned(),
+            text: text.to_owned(),
         })
     }
 }
@@ -56,7 +63,7 @@ pub(super) fn merge_repeated(parts: &mut [PartOfFile<'_>]) {
 
     // The report and the index of the first finding.
     let mut first_places: HashMap<Identity, (usize, usize)> = HashMap::new();
-    let mut moved: Vec<((usize, usize), Label)> = Vec::new();
+    let mut moved: Vec<((usize, usize), Diagnostic)> = Vec::new();
     for (number, part) in parts.iter_mut().enumerate() {
         let mut kept = Vec::with_capacity(part.report.diagnostics.len());
         for finding in std::mem::take(&mut part.report.diagnostics) {
@@ -64,7 +71,7 @@ pub(super) fn merge_repeated(parts: &mut [PartOfFile<'_>]) {
             let first = identity.as_ref().and_then(|id| first_places.get(id));
             match first {
                 Some(first) if first.0 != number => {
-                    moved.push((*first, repeated_place(finding)));
+                    moved.push((*first, finding));
                 }
                 _ => {
                     let place = (number, kept.len());
@@ -76,8 +83,19 @@ pub(super) fn merge_repeated(parts: &mut [PartOfFile<'_>]) {
         part.report.diagnostics = kept;
     }
 
-    for ((number, index), label) in moved {
-        let related = &mut parts[number].report.diagnostics[index].related;
+    for ((number, index), mut repeated) in moved {
+        let first = &mut parts[number].report.diagnostics[index];
+        // The TaskManagers have the line, too, and their help says what it does there.
+        if first
+            .help
+            .as_ref()
+            .is_some_and(|help| help.text.contains(FOR_TASK_MANAGERS))
+        {
+            first.help = repeated.help.take();
+        }
+
+        let label = repeated_place(repeated);
+        let related = &mut first.related;
         let is_new = related.iter().all(|known| known.site != label.site);
         if is_new && related.len() < MAX_PLACES {
             related.push(label);

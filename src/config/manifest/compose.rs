@@ -7,6 +7,7 @@ use super::container_user::ContainerUser;
 use super::flink_container::{FlinkContainer, FlinkContainers, service_names};
 use super::image::{ImageVersion, with_default_values};
 use super::memory_limit::MemoryLimit;
+use super::mount_text::mount_parts;
 use super::names::PROPERTIES;
 use super::placed_text::PlacedText;
 use super::process::{ConfigSource, Disk, FlinkProcess, ImageMaker, ProcessMount};
@@ -400,7 +401,7 @@ fn has_other_config(service: Part<'_>, mounts: &[ProcessMount]) -> bool {
 /// Reads `SOURCE:PATH[:MODE]`, or a map with `type` and `target`.
 fn compose_mount(volume: Part<'_>) -> Option<ProcessMount> {
     if let Some(text) = volume.text() {
-        let mut parts = text.split(':');
+        let mut parts = mount_parts(text);
         let first = parts.next()?;
         let target = parts.next();
         return Some(ProcessMount {

@@ -93,10 +93,15 @@ fn undefined_name(root: Part<'_>, services: Part<'_>) -> Option<(Refusal, Span)>
             let is_defined = section.is_some_and(|section| section.get(&reference.name).is_some());
             !reference.name.is_empty() && !is_defined
         })?;
+        let joined: Vec<String> = names(service, "networks").map(resolved).collect();
         let refusal = Refusal::Undefined {
             service: service_name.text()?.to_owned(),
             section: missing.section,
             name: missing.name,
+            defined: names(root, missing.section)
+                .map(resolved)
+                .filter(|name| !joined.contains(name))
+                .collect(),
         };
         Some((refusal, missing.part.span()))
     })

@@ -66,7 +66,7 @@ fn old_connector(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
     let jars: Vec<&str> = downloaded.chain(copied).map(file_name).collect();
 
     if is_flink_2(base) {
-        return connector_for_flink_1(&jars, base, "the Dockerfile");
+        return connector_for_flink_1(&jars, base, Some(image), "the Dockerfile");
     }
     if minor_release(&base.release)? < (1, 18) || may_add_guava(image) {
         return None;
@@ -78,6 +78,7 @@ fn old_connector(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
     Some(FaultKind::OldGuava {
         jar: jar.to_owned(),
         image: base.image.clone(),
+        may_have_pyflink: may_install_pyflink(image),
     })
 }
 
@@ -85,6 +86,7 @@ fn old_connector(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
 pub fn connector_for_flink_1(
     jars: &[&str],
     image: &ImageVersion,
+    built: Option<&BuiltImage>,
     added_by: &'static str,
 ) -> Option<FaultKind> {
     if !is_flink_2(image) {
@@ -104,6 +106,21 @@ pub fn connector_for_flink_1(
         failing_use,
         others: old.map(|(jar, _)| jar).collect(),
         added_by,
+        may_have_pyflink: built.is_some_and(may_install_pyflink),
+    })
+}
+
+/// True if pip installs PyFlink, or a list of packages.
+fn may_install_pyflink(image: &BuiltImage) -> bool {
+    let mut calls = image
+        .steps
+        .iter()
+        .filter(|step| step.contains("pip") && step.contains(" install "));
+    calls.any(|call| {
+        contains_any(
+            call,
+            &["apache-flink", "apache_flink", " -r ", " --requirement"],
+        )
     })
 }
 

@@ -5,6 +5,7 @@ use super::probe::ClosedPort;
 use super::secret_variable::SecretVariable;
 use super::submission::JobClient;
 use super::workload_fault::WorkloadFault;
+use crate::config::dockerfile::GivenFile;
 use crate::config::source::Span;
 
 /// Something that is wrong with a container.
@@ -67,6 +68,14 @@ pub enum FaultKind {
         class: &'static str,
         /// `1.15`, if a build file names the Flink version of the job.
         job_version: Option<String>,
+        /// The oldest Java that can load the job.
+        job_java: Option<u32>,
+    },
+    /// A process cannot create a directory that it needs at its start.
+    UnwritableStartDirectory {
+        option: String,
+        /// `None` for a directory in the image.
+        volume: Option<GivenFile>,
     },
     /// A variable has a real secret.
     SecretVariable(SecretVariable),
@@ -110,9 +119,14 @@ pub enum FaultKind {
         others: Vec<String>,
         /// "the Dockerfile" or "a volume".
         added_by: &'static str,
+        may_have_pyflink: bool,
     },
     /// The Dockerfile adds a connector for Kafka that needs the Guava of an older Flink.
-    OldGuava { jar: String, image: String },
+    OldGuava {
+        jar: String,
+        image: String,
+        may_have_pyflink: bool,
+    },
     /// The Dockerfile puts this connector into `lib`, without a library that it needs.
     ThinConnector { jar: String, library: Library },
     /// A Dockerfile downloads a connector with the version of a Flink that no longer published it.
@@ -357,6 +371,8 @@ pub enum Refusal {
         service: String,
         section: &'static str,
         name: String,
+        /// The names in the section, without the networks that the service already uses.
+        defined: Vec<String>,
     },
     /// The schema does not have this key. `parent` is a text such as `the service jobmanager`.
     UnknownKey {

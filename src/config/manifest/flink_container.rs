@@ -7,6 +7,7 @@ use super::container_user::ContainerUser;
 use super::empty_lib::empty_lib;
 use super::image::{ImageVersion, known_text};
 use super::memory_limit::MemoryLimit;
+use super::mount_text::mount_parts;
 use super::object::Object;
 use super::placed_text::PlacedText;
 use super::plain_jars::is_plain_jar;
@@ -142,7 +143,8 @@ impl FlinkContainer {
             && !self.has_unseen_variables
             && self.variable("FLINK_PLUGINS_DIR").is_none()
             && !mount_paths.any(may_have_jars);
-        is_known.then(|| plugins_of(&self.variables))
+        let jars = plugins_of(&self.variables);
+        (is_known && !jars.iter().any(|jar| jar.starts_with('$'))).then_some(jars)
     }
 
     /// The volume that contains a path.
@@ -577,7 +579,7 @@ fn service_volume(volume: Part<'_>) -> Option<MountedVolume> {
 
     let here = text.replace("${PWD}", ".").replace("$PWD", ".");
     let text = known_text(&here).unwrap_or(here);
-    let mut parts = text.split(':');
+    let mut parts = mount_parts(&text);
     let first = parts.next()?;
     let target = parts.next();
     Some(MountedVolume {

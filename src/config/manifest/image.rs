@@ -79,6 +79,11 @@ impl ImageVersion {
         self.release == LATEST
     }
 
+    /// False also for a tag such as `flink:1.18-python`, which somebody else has built.
+    pub fn is_published(&self) -> bool {
+        self.is_official && !self.image.strip_prefix("flink:").is_some_and(is_own_tag)
+    }
+
     /// True if this official image has `USER flink`, and a start script that changes no user (FLINK-37881).
     pub fn starts_as_flink(&self) -> bool {
         self.is_at_least((2, 2))
@@ -113,6 +118,13 @@ pub(super) fn is_own_tag(tag: &str) -> bool {
     // Other characters belong to a variable or a placeholder.
     let is_literal = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "._-".contains(c);
     tag.chars().all(is_literal) && !tag.split('-').all(is_published)
+}
+
+/// True if an image is one of the Flink project with a version, when its variables have their defaults.
+/// Without a version, `${IMAGE:-flink}` often names an image that a script builds.
+pub fn is_official_by_default(image: &str) -> bool {
+    let version = known_text(image).and_then(|image| ImageVersion::of(&image));
+    version.is_some_and(|version| version.is_published() && !version.is_latest())
 }
 
 /// The major version of Java in the name of an image.

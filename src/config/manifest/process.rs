@@ -225,6 +225,11 @@ impl FlinkProcess {
         nearest.map_or(Disk::OfContainer, |mount| mount.disk)
     }
 
+    /// True if a variable names the place of a volume.
+    pub fn has_unknown_mount(&self) -> bool {
+        self.mounts.iter().any(|mount| mount.path.contains('$'))
+    }
+
     /// The process as it counts for a configuration in another file, in which it has only this place.
     /// Wrong arguments are reported in its own file.
     pub(super) fn at_place(&self, place: Span) -> Self {

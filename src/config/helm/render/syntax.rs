@@ -158,6 +158,13 @@ impl<'a> Parser<'a> {
         let mut tokens = Vec::new();
 
         let after = loop {
+            // Without a blank, Go takes the hyphen for a part of the name. CF021 reports that.
+            let follows_name = tokens
+                .last()
+                .is_some_and(|token: &&str| token.starts_with(['.', '$']));
+            if follows_name && rest.starts_with("-}}") {
+                return None;
+            }
             rest = rest.trim_ascii_start();
             if let Some(after) = rest.strip_prefix("-}}") {
                 break after.trim_ascii_start();

@@ -1,0 +1,29 @@
+//! Describes a job that needs Flink 1, with the versions that its image must have.
+
+use super::job_builds::JobBuilds;
+use super::job_code::JobCode;
+use crate::config::manifest::FaultKind;
+use crate::io::ConfigFile;
+
+/// The fault of a JobManager with an image of Flink 2. `None` if the repository has no such job.
+pub(super) fn old_job_fault(file: &ConfigFile, image: &str) -> Option<FaultKind> {
+    let code = JobCode::around(file);
+    let (path, class) = code.old_job.as_ref()?;
+
+    // The setting for Java does not apply to the compilers of other languages.
+    let builds = JobBuilds::around(file);
+    let build = builds.all.iter().find(|build| {
+        build
+            .sources
+            .iter()
+            .any(|source| source.path == *path && source.is_java())
+    });
+
+    Some(FaultKind::OldJob {
+        image: image.to_owned(),
+        job_file: path.file_name()?.to_string_lossy().into_owned(),
+        class,
+        job_version: code.old_job_version.map(|version| version.to_string()),
+        job_java: build.and_then(|build| build.jar.java),
+    })
+}
