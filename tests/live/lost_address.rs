@@ -32,8 +32,9 @@ async fn delete_address(client: &Client, address: &str, old_leader: i64) {
     }
 }
 
-/// A switchover during which the address of the job is deleted.
-fn switchover_without_address(play: &Play, address: &str, options: &[&str]) -> Run {
+/// A switchover during which the address of the job is lost `losses` times. After the first loss,
+/// the address only returns when fctl asks for it.
+fn switchover_without_address(play: &Play, address: &str, losses: usize, options: &[&str]) -> Run {
     let port = play.zookeeper.quorum();
     let port = port.rsplit(':').next().and_then(|port| port.parse().ok());
     let runtime = runtime();
@@ -44,7 +45,9 @@ fn switchover_without_address(play: &Play, address: &str, options: &[&str]) -> R
     std::thread::scope(|scope| {
         let switchover = "leader switchover --yes --cool-down 0s";
         let moving = scope.spawn(|| play.ask(switchover, options));
-        runtime.block_on(delete_address(&client, address, old_leader.ephemeral_owner));
+        for _ in 0..losses {
+            runtime.block_on(delete_address(&client, address, old_leader.ephemeral_owner));
+        }
         moving.join().expect("fctl runs")
     })
 }
@@ -62,7 +65,7 @@ fn check(release: &'static str) {
     play.until("OK  ", &[]);
 
     // Without REST, fctl does not see that the job waits.
-    switchover_without_address(&play, &address, &["--no-rest"]);
+    switchover_without_address(&play, &address, 1, &["--no-rest"]);
     let line = play.until("JOB CANNOT RUN", &[]);
     println!("{line}");
     assert!(
@@ -73,7 +76,8 @@ fn check(release: &'static str) {
     play.ask(advised, &[]).exits(0);
     play.until("OK  ", &[]);
 
-    let moved = switchover_without_address(&play, &address, &[]).exits(0);
+    // The second deletion is so quick that fctl may never see the address in between.
+    let moved = switchover_without_address(&play, &address, 2, &[]).exits(0);
     println!("{}", moved.stdout);
     assert!(moved.stdout.contains("asked the leader"), "{moved:#?}");
     play.until("OK  ", &[]);

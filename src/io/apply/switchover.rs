@@ -12,8 +12,7 @@ use crate::io::watch::WatchEvent;
 use crate::io::zookeeper::connect::{self, Purpose};
 use crate::io::zookeeper::watch;
 use crate::io::{http, now_ms};
-use crate::plan::switchover::LostAddress;
-use std::collections::BTreeSet;
+use crate::plan::switchover::{AddressRequests, LostAddress};
 use std::time::Duration;
 use tokio::sync::mpsc::{self, Sender};
 use tokio::sync::watch as channel;
@@ -138,26 +137,25 @@ struct AddressRequester {
 }
 
 impl AddressRequester {
-    /// Requests each missing address once, and once more if it was there and is lost again.
+    /// Requests each address again and again while it is missing. A request can fail, and the
+    /// address can be deleted again before a reading shows it.
     async fn request_each(
         self,
-        mut lost_addresses: channel::Receiver<Vec<LostAddress>>,
+        lost_addresses: channel::Receiver<Vec<LostAddress>>,
         out: Sender<TimedNews>,
     ) {
-        let mut requested = BTreeSet::new();
-        while lost_addresses.changed().await.is_ok() {
-            let addresses = lost_addresses.borrow_and_update().clone();
-            requested.retain(|address| addresses.contains(address));
-            for address in addresses {
-                if !requested.insert(address.clone()) {
-                    continue;
-                }
+        let mut requests = AddressRequests::default();
+        loop {
+            let due = requests.take_next(&lost_addresses.borrow(), now_ms());
+            let Some(address) = due else {
+                tokio::time::sleep(TICK).await;
+                continue;
+            };
 
-                let failure = self.request(&address.znode).await.err();
-                let news = SwitchoverNews::AddressRequested(address.job_id, failure);
-                if out.send((now_ms(), news)).await.is_err() {
-                    return;
-                }
+            let failure = self.request(&address.znode).await.err();
+            let news = SwitchoverNews::AddressRequested(address.job_id, failure);
+            if out.send((now_ms(), news)).await.is_err() {
+                return;
             }
         }
     }

@@ -58,3 +58,77 @@ impl MissingAddresses {
             .map(|(address, _)| address)
     }
 }
+
+/// Decides when fctl asks the new leader for a lost address.
+#[derive(Debug, Default)]
+pub struct AddressRequests {
+    next: BTreeMap<LostAddress, NextRequest>,
+}
+
+#[derive(Debug)]
+struct NextRequest {
+    due_ms: i64,
+    /// The pause after this request. It doubles each time, because each request prints a line.
+    pause_ms: i64,
+}
+
+impl AddressRequests {
+    /// Returns the address whose request has been due for the longest time, and counts it as
+    /// requested. `None` if no request is due.
+    pub fn take_next(&mut self, lost: &[LostAddress], now_ms: i64) -> Option<LostAddress> {
+        self.next.retain(|address, _| lost.contains(address));
+        for address in lost {
+            self.next.entry(address.clone()).or_insert(NextRequest {
+                due_ms: now_ms,
+                pause_ms: PATIENCE_MS,
+            });
+        }
+
+        let (address, next) = self.next.iter_mut().min_by_key(|(_, next)| next.due_ms)?;
+        if next.due_ms > now_ms {
+            return None;
+        }
+        next.due_ms = now_ms.saturating_add(next.pause_ms);
+        next.pause_ms = next.pause_ms.saturating_mul(2);
+        Some(address.clone())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{AddressRequests, LostAddress};
+
+    fn address(job_id: &str) -> LostAddress {
+        LostAddress {
+            job_id: job_id.to_owned(),
+            znode: format!("/leader/{job_id}/connection_info"),
+        }
+    }
+
+    #[test]
+    fn requests_are_repeated_with_growing_pauses() {
+        let mut requests = AddressRequests::default();
+        let lost = [address("a")];
+        let times_ms: Vec<i64> = (0..180_000)
+            .step_by(100)
+            .filter(|now_ms| requests.take_next(&lost, *now_ms).is_some())
+            .collect();
+        assert_eq!(times_ms, [0, 3_000, 9_000, 21_000, 45_000, 93_000]);
+    }
+
+    #[test]
+    fn an_address_that_is_back_is_not_requested() {
+        let mut requests = AddressRequests::default();
+        assert!(requests.take_next(&[address("a")], 0).is_some());
+        assert_eq!(requests.take_next(&[], 10_000), None);
+    }
+
+    #[test]
+    fn a_slow_request_is_not_repeated_before_the_other_jobs_had_theirs() {
+        let mut requests = AddressRequests::default();
+        let lost = [address("a"), address("b")];
+        assert_eq!(requests.take_next(&lost, 0), Some(address("a")));
+        assert_eq!(requests.take_next(&lost, 5_000), Some(address("b")));
+        assert_eq!(requests.take_next(&lost, 10_000), Some(address("a")));
+    }
+}

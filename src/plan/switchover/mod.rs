@@ -27,7 +27,7 @@ pub use input::{
     CheckStatus, ExpectedJob, Facts, FoundJobManager, KubernetesFacts, Move, Party, PlanInput,
     PodLocation, Port, StandbyLife, SwitchoverOptions,
 };
-pub use lost_addresses::LostAddress;
+pub use lost_addresses::{AddressRequests, LostAddress};
 pub use method::Method;
 pub use queues::{Queue, queues};
 
