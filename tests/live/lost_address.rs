@@ -14,6 +14,7 @@ use zookeeper_client::Client;
 const ZOOKEEPER: &str = "3.8.4";
 /// A leader that notices the deletion publishes the address again within milliseconds.
 const STAYS_AWAY: Duration = Duration::from_secs(1);
+const SHORT_DEADLINE_SECONDS: f64 = 2.0;
 
 /// Deletes the address whenever another session than `old_leader` publishes it, until it stays away.
 async fn delete_address(client: &Client, address: &str, old_leader: i64) {
@@ -52,6 +53,18 @@ fn switchover_without_address(play: &Play, address: &str, losses: usize, options
     })
 }
 
+/// Fails unless the last line has the time that fctl has waited, and counts no running job.
+fn check_last_line(run: &Run) {
+    let line = run.stdout.lines().last().expect("a line");
+    println!("{line}");
+    assert!(line.contains(", 0 of 1 job runs again"), "{run:#?}");
+
+    let seconds = line
+        .strip_prefix("INCOMPLETE after ")
+        .and_then(|rest| rest.split_once(" s: ")?.0.parse().ok());
+    assert!(seconds >= Some(SHORT_DEADLINE_SECONDS), "{run:#?}");
+}
+
 fn check(release: &'static str) {
     let zookeeper = Ensemble::single(ZOOKEEPER);
     let flink = Cluster::set_up(release, &zookeeper.quorum(), Setup::default());
@@ -64,8 +77,9 @@ fn check(release: &'static str) {
     let play = Play::of(flink, zookeeper);
     play.until("OK  ", &[]);
 
-    // Without REST, fctl does not see that the job waits.
-    switchover_without_address(&play, &address, 1, &["--no-rest"]);
+    // fctl stops waiting before it would ask for the address.
+    let deadline = format!("--deadline={SHORT_DEADLINE_SECONDS}s");
+    check_last_line(&switchover_without_address(&play, &address, 1, &[&deadline]).exits(5));
     let line = play.until("JOB CANNOT RUN", &[]);
     println!("{line}");
     assert!(

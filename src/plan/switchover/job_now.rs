@@ -21,6 +21,15 @@ impl JobNow {
         self.state == "RUNNING" && all > 0 && running >= all
     }
 
+    /// True if all tasks run, or the job has ended without a failure.
+    pub fn runs_or_has_finished(&self) -> bool {
+        self.runs_all_tasks() || self.has_ended_without_failure()
+    }
+
+    fn has_ended_without_failure(&self) -> bool {
+        is_end_state(&self.state) && self.state != "FAILED"
+    }
+
     /// True if the new leader works on the job, but none of its tasks runs.
     pub(super) fn waits_for_slots(&self) -> bool {
         self.tasks.0 == 0 && matches!(self.state.as_str(), "CREATED" | "RUNNING" | "RESTARTING")
@@ -45,7 +54,7 @@ pub(super) fn check_running(
     let who = job.words();
 
     // A job may finish or be cancelled during the switchover. Only a failure counts.
-    if is_end_state(&now.state) && now.state != "FAILED" {
+    if now.has_ended_without_failure() {
         return Ok(());
     }
     if now.state != "RUNNING" {

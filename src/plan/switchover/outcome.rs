@@ -58,6 +58,9 @@ pub struct SwitchoverResult {
     pub ending: SwitchoverEnd,
     /// The events, each with its time in milliseconds since fctl began to change something.
     pub timeline: Vec<(i64, SwitchoverEvent)>,
+    /// When fctl stopped waiting for what is missing, on the same scale. `None` if nothing was
+    /// missing then.
+    pub gave_up_ms: Option<i64>,
     /// What is missing, or why the switchover was refused.
     pub missing: Vec<String>,
     /// Each job, and its state after the switchover.
@@ -80,6 +83,7 @@ impl SwitchoverResult {
         Self {
             ending,
             timeline: Vec::new(),
+            gave_up_ms: None,
             missing,
             jobs: plan.jobs.iter().map(|job| (job.clone(), None)).collect(),
             failed: Vec::new(),
@@ -123,9 +127,9 @@ impl SwitchoverResult {
         Some((elected - leaderless_since).max(0))
     }
 
-    /// The time of the last event.
+    /// The time of the last event, or the time at which fctl stopped waiting.
     pub fn total_ms(&self) -> i64 {
         let times_ms = self.timeline.iter().map(|(time_ms, _)| *time_ms);
-        times_ms.max().unwrap_or(0)
+        times_ms.chain(self.gave_up_ms).max().unwrap_or(0)
     }
 }

@@ -10,7 +10,7 @@ use crate::flink::version::Version;
 use crate::io::apply::session::news::{StepDown, SwitchoverNews, SwitchoverStep, TimedNews};
 use crate::io::apply::switchover;
 use crate::io::watch::WatchEvent;
-use crate::io::{Runtimes, SpeakerEvent};
+use crate::io::{Runtimes, SpeakerEvent, now_ms};
 use crate::plan::switchover::outcome::{RefusalReason, SwitchoverEnd, SwitchoverResult};
 use crate::plan::switchover::progress::{SwitchoverEvent, SwitchoverGoals, SwitchoverProgress};
 use crate::plan::switchover::{CheckStatus, ExpectedJob, Plan};
@@ -46,7 +46,7 @@ pub(crate) fn run(
             flow
         },
     );
-    Ok(follower.finish())
+    Ok(follower.finish(now_ms()))
 }
 
 /// What is known about a switchover that is in progress.
@@ -324,7 +324,7 @@ impl<'a> Follower<'a> {
         ))
     }
 
-    fn finish(mut self) -> SwitchoverResult {
+    fn finish(mut self, ended_ms: i64) -> SwitchoverResult {
         let leader = self.progress.leader().map(|(s, a)| (s, a.to_owned()));
         let mut missing = match &self.ended {
             Some((_, reason)) => vec![reason.clone()],
@@ -349,8 +349,10 @@ impl<'a> Follower<'a> {
         };
 
         let all_seen = self.gone > 0 && self.seen == self.gone && self.plan.method.steps_down;
+        let waited_ms = self.acted_at.map(|acted_ms| ended_ms - acted_ms);
         SwitchoverResult {
             ending,
+            gave_up_ms: waited_ms.filter(|_| ending == SwitchoverEnd::Incomplete),
             missing,
             jobs: self.plan.jobs.iter().map(job).collect(),
             failed: self.progress.failed().cloned().collect(),

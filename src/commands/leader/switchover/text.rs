@@ -164,9 +164,8 @@ pub(super) fn result_text(plan: &Plan, ran: &SwitchoverResult) -> String {
 
 /// How the jobs are, for example `, 1 of 2 jobs runs again, FAILED: orders`.
 fn jobs_text(ran: &SwitchoverResult) -> String {
-    let is_good = |state: &str| matches!(state, "RUNNING" | "FINISHED" | "CANCELED");
     let states = ran.jobs.iter().filter_map(|(_, now)| now.as_ref());
-    let good = states.filter(|now| is_good(&now.state)).count();
+    let good = states.filter(|now| now.runs_or_has_finished()).count();
     let jobs = match ran.jobs.len() {
         0 => String::new(),
         _ if !ran.asked => ", jobs not checked (--no-rest)".to_owned(),
