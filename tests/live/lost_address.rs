@@ -9,12 +9,18 @@ use crate::play::Play;
 use crate::submit::minor;
 use crate::zk::Ensemble;
 use std::time::{Duration, Instant};
-use zookeeper_client::Client;
+use zookeeper_client::{Acls, Client, CreateMode};
 
 const ZOOKEEPER: &str = "3.8.4";
 /// A leader that notices the deletion publishes the address again within milliseconds.
 const STAYS_AWAY: Duration = Duration::from_secs(1);
 const SHORT_DEADLINE_SECONDS: f64 = 2.0;
+
+async fn connect_to(play: &Play) -> Client {
+    let port = play.zookeeper.quorum();
+    let port = port.rsplit(':').next().and_then(|port| port.parse().ok());
+    connect(port.expect("a port"), ZOOKEEPER).await
+}
 
 /// Deletes the address whenever another session than `old_leader` publishes it, until it stays away.
 async fn delete_address(client: &Client, address: &str, old_leader: i64) {
@@ -36,10 +42,8 @@ async fn delete_address(client: &Client, address: &str, old_leader: i64) {
 /// A switchover during which the address of the job is lost `losses` times. After the first loss,
 /// the address only returns when fctl asks for it.
 fn switchover_without_address(play: &Play, address: &str, losses: usize, options: &[&str]) -> Run {
-    let port = play.zookeeper.quorum();
-    let port = port.rsplit(':').next().and_then(|port| port.parse().ok());
     let runtime = runtime();
-    let client = runtime.block_on(connect(port.expect("a port"), ZOOKEEPER));
+    let client = runtime.block_on(connect_to(play));
     let stat = runtime.block_on(client.check_stat(address));
     let old_leader = stat.expect("an answer").expect("the address");
 
@@ -65,7 +69,8 @@ fn check_last_line(run: &Run) {
     assert!(seconds >= Some(SHORT_DEADLINE_SECONDS), "{run:#?}");
 }
 
-fn check(release: &'static str) {
+/// Starts a cluster whose job has lost its address. Also returns the znode of that address.
+fn cluster_without_address(release: &'static str) -> (Play, String) {
     let zookeeper = Ensemble::single(ZOOKEEPER);
     let flink = Cluster::set_up(release, &zookeeper.quorum(), Setup::default());
     let job = flink.submit("orders");
@@ -80,32 +85,89 @@ fn check(release: &'static str) {
     // fctl stops waiting before it would ask for the address.
     let deadline = format!("--deadline={SHORT_DEADLINE_SECONDS}s");
     check_last_line(&switchover_without_address(&play, &address, 1, &[&deadline]).exits(5));
+    (play, address)
+}
+
+/// Fails unless `status` names this reason, and the job runs after the advised command.
+fn check_advice(play: &Play, reason: &str) {
     let line = play.until("JOB CANNOT RUN", &[]);
     println!("{line}");
-    assert!(
-        line.contains("the address of the job is missing in ZooKeeper"),
-        "{line}"
-    );
-    let advised = "leader switchover --force --yes --cool-down 0s";
-    play.ask(advised, &[]).exits(0);
+    let advised = "leader switchover --force";
+    assert!(line.contains(reason) && line.contains(advised), "{line}");
+
+    play.ask(advised, &["--yes", "--cool-down=0s"]).exits(0);
     play.until("OK  ", &[]);
+}
+
+/// Fails unless the job waits because Flink's ResourceManager does not see the published address,
+/// and a new leader helps. JobManager 1 must lead.
+fn check_unseen_address(play: &Play) {
+    let log = play.flink.log(1);
+    assert!(log.rfind("Registering job manager") > log.rfind("Registered job manager"));
+    check_advice(play, "although");
+}
+
+fn check_requests(release: &'static str) {
+    let (play, address) = cluster_without_address(release);
+    check_advice(&play, "the address of the job is missing in ZooKeeper");
 
     // The second deletion is so quick that fctl may never see the address in between.
-    let moved = switchover_without_address(&play, &address, 2, &[]).exits(0);
+    let moved = switchover_without_address(&play, &address, 2, &["--deadline=60s"]);
     println!("{}", moved.stdout);
-    assert!(moved.stdout.contains("asked the leader"), "{moved:#?}");
-    play.until("OK  ", &[]);
+    let requests = moved.stdout.matches("asked the leader").count();
+    assert!(requests >= 2, "{moved:#?}");
+
+    // A deletion that is too quick for the leader is sometimes too quick for its ResourceManager,
+    // too. `check_lost_watch` causes that on purpose.
+    if moved.code == 0 {
+        play.until("OK  ", &[]);
+    } else {
+        moved.exits(5);
+        check_unseen_address(&play);
+    }
+}
+
+/// Curator's `TreeCache` stops watching a missing znode that is created, and deleted again before
+/// the cache has read it. Flink's ResourceManager then never sees the address of the job.
+fn check_lost_watch(release: &'static str) {
+    let (play, address) = cluster_without_address(release);
+    play.until("JOB CANNOT RUN", &[]);
+
+    let (job_node, _) = address.rsplit_once('/').expect("a parent");
+    let open = CreateMode::Persistent.with_acls(Acls::anyone_all());
+    runtime().block_on(async {
+        let client = connect_to(&play).await;
+        client.mkdir(job_node, &open).await.expect("the parent");
+        let mut at_once = client.new_multi_writer();
+        at_once.add_create(&address, &[], &open).expect("a path");
+        at_once.add_delete(&address, None).expect("a path");
+        at_once.commit().await.expect("both changes");
+        tokio::time::sleep(STAYS_AWAY).await;
+
+        // As fctl asks for the address.
+        client.create(&address, &[], &open).await.expect("a znode");
+    });
+    // A job whose address is seen runs within this time.
+    std::thread::sleep(Duration::from_secs(10));
+    check_unseen_address(&play);
 }
 
 #[test]
 #[ignore = "needs Flink and ZooKeeper: tests/run live"]
 fn a_job_without_address() {
-    check("1.20.5");
+    check_requests("1.20.5");
 }
 
 #[test]
 #[ignore = "needs Flink and ZooKeeper: tests/run live --all"]
 fn every_layout_without_address() {
-    check("1.16.3");
-    check("2.3.0");
+    check_requests("1.16.3");
+    check_requests("2.3.0");
+}
+
+#[test]
+#[ignore = "needs Flink and ZooKeeper: tests/run live --all"]
+fn every_layout_with_a_lost_watch() {
+    check_lost_watch("1.16.3");
+    check_lost_watch("2.3.0");
 }
