@@ -2,19 +2,26 @@
 //!
 //! An old leader does this now and then when it is connected again. Here, the test deletes the address.
 
-use crate::fctl::Run;
+use crate::fctl::{Run, finish};
 use crate::flink::{Cluster, Setup};
 use crate::load::{connect, runtime};
 use crate::play::Play;
 use crate::submit::minor;
 use crate::zk::Ensemble;
+use std::fs::File;
 use std::time::{Duration, Instant};
-use zookeeper_client::{Acls, Client, CreateMode};
+use zookeeper_client::{Acl, Acls, AuthId, Client, CreateMode, Permission};
 
 const ZOOKEEPER: &str = "3.8.4";
 /// A leader that notices the deletion publishes the address again within milliseconds.
 const STAYS_AWAY: Duration = Duration::from_secs(1);
 const SHORT_DEADLINE_SECONDS: f64 = 2.0;
+const MOST_LOST_WATCHES: usize = 4;
+
+const FAILED_REQUEST: &str = "could not ask the leader";
+const SENT_REQUEST: &str = "asked the leader";
+/// From `0 of 4 tasks of orders run after 45 s, although 2 slots are free`.
+const WAITS_BESIDE_FREE_SLOTS: &str = ", although ";
 
 async fn connect_to(play: &Play) -> Client {
     let port = play.zookeeper.quorum();
@@ -39,22 +46,46 @@ async fn delete_address(client: &Client, address: &str, old_leader: i64) {
     }
 }
 
-/// A switchover during which the address of the job is lost `losses` times. After the first loss,
-/// the address only returns when fctl asks for it.
-fn switchover_without_address(play: &Play, address: &str, losses: usize, options: &[&str]) -> Run {
+/// Makes ZooKeeper refuse to create the address, until `should_stop` returns true.
+async fn forbid_address(client: &Client, address: &str, mut should_stop: impl FnMut() -> bool) {
+    let (job_node, _) = address.rsplit_once('/').expect("a parent");
+    let all_but_create =
+        Permission::READ | Permission::WRITE | Permission::DELETE | Permission::ADMIN;
+    let acl = [Acl::new(all_but_create, AuthId::anyone())];
+    let closed = CreateMode::Persistent.with_acls(Acls::new(&acl));
+
+    // The old leader can delete the znode at any time.
+    while !should_stop() {
+        let _ = client.create(job_node, &[], &closed).await;
+        let _ = client.set_acl(job_node, &acl, None).await;
+        tokio::time::sleep(Duration::from_millis(10)).await;
+    }
+    let _ = client.set_acl(job_node, &Acls::anyone_all(), None).await;
+}
+
+/// A switchover during which the address of the job is lost, and fctl's first request for it fails.
+fn switchover_without_address(play: &Play, address: &str, deadline: &str) -> Run {
     let runtime = runtime();
     let client = runtime.block_on(connect_to(play));
     let stat = runtime.block_on(client.check_stat(address));
     let old_leader = stat.expect("an answer").expect("the address");
 
-    std::thread::scope(|scope| {
-        let switchover = "leader switchover --yes --cool-down 0s";
-        let moving = scope.spawn(|| play.ask(switchover, options));
-        for _ in 0..losses {
-            runtime.block_on(delete_address(&client, address, old_leader.ephemeral_owner));
-        }
+    let output = play.flink.dir().join("switchover.out");
+    let printed = || std::fs::read_to_string(&output).expect("the output");
+    let mut command = play.prepare("leader switchover --yes --cool-down 0s", &[deadline]);
+    command.stdout(File::create(&output).expect("a file"));
+
+    let run = std::thread::scope(|scope| {
+        let moving = scope.spawn(|| finish(&mut command));
+        runtime.block_on(delete_address(&client, address, old_leader.ephemeral_owner));
+        let should_stop = || moving.is_finished() || printed().contains(FAILED_REQUEST);
+        runtime.block_on(forbid_address(&client, address, should_stop));
         moving.join().expect("fctl runs")
-    })
+    });
+    Run {
+        stdout: printed(),
+        ..run
+    }
 }
 
 /// Fails unless the last line has the time that fctl has waited, and counts no running job.
@@ -84,7 +115,7 @@ fn cluster_without_address(release: &'static str) -> (Play, String) {
 
     // fctl stops waiting before it would ask for the address.
     let deadline = format!("--deadline={SHORT_DEADLINE_SECONDS}s");
-    check_last_line(&switchover_without_address(&play, &address, 1, &[&deadline]).exits(5));
+    check_last_line(&switchover_without_address(&play, &address, &deadline).exits(5));
     (play, address)
 }
 
@@ -104,27 +135,32 @@ fn check_advice(play: &Play, reason: &str) {
 fn check_unseen_address(play: &Play) {
     let log = play.flink.log(1);
     assert!(log.rfind("Registering job manager") > log.rfind("Registered job manager"));
-    check_advice(play, "although");
+    check_advice(play, WAITS_BESIDE_FREE_SLOTS);
 }
 
 fn check_requests(release: &'static str) {
     let (play, address) = cluster_without_address(release);
     check_advice(&play, "the address of the job is missing in ZooKeeper");
 
-    // The second deletion is so quick that fctl may never see the address in between.
-    let moved = switchover_without_address(&play, &address, 2, &["--deadline=60s"]);
-    println!("{}", moved.stdout);
-    let requests = moved.stdout.matches("asked the leader").count();
-    assert!(requests >= 2, "{moved:#?}");
+    for _ in 0..MOST_LOST_WATCHES {
+        let moved = switchover_without_address(&play, &address, "--deadline=60s");
+        println!("{}", moved.stdout);
+        let later = moved.stdout.split_once(FAILED_REQUEST);
+        assert!(
+            later.is_some_and(|(_, lines)| lines.contains(SENT_REQUEST)),
+            "{moved:#?}"
+        );
+        if moved.code == 0 {
+            play.until("OK  ", &[]);
+            return;
+        }
 
-    // A deletion that is too quick for the leader is sometimes too quick for its ResourceManager,
-    // too. `check_lost_watch` causes that on purpose.
-    if moved.code == 0 {
-        play.until("OK  ", &[]);
-    } else {
+        // A deletion that is too quick for the leader can be too quick for its ResourceManager,
+        // too. That is the fault of `check_lost_watch`, which no request repairs.
         moved.exits(5);
         check_unseen_address(&play);
     }
+    panic!("no repeated request made the job run");
 }
 
 /// Curator's `TreeCache` stops watching a missing znode that is created, and deleted again before

@@ -1,6 +1,6 @@
 //! A cluster that is broken on purpose, and what every command makes of it.
 
-use crate::fctl::{Run, run_with};
+use crate::fctl::{Run, finish};
 use crate::flink::Cluster;
 use crate::machine::{get_within, wait};
 use crate::zk::Ensemble;
@@ -39,6 +39,11 @@ impl Play {
     }
 
     pub(crate) fn ask(&self, command: &str, more: &[&str]) -> Run {
+        finish(&mut self.prepare(command, more))
+    }
+
+    /// The command of [`Self::ask`], for a test that reads its output while it runs.
+    pub(crate) fn prepare(&self, command: &str, more: &[&str]) -> Command {
         let words: Vec<&str> = command.split(' ').collect();
         // Only one command asks for jobs by name.
         let more = if command != "status" && more.contains(&"--expect") {
@@ -50,9 +55,10 @@ impl Play {
         self.fctl(&[&words[..], &given, more].concat())
     }
 
-    fn fctl(&self, args: &[&str]) -> Run {
-        let state = self.flink.dir().to_str().expect("UTF-8");
-        run_with(args, &[("XDG_STATE_HOME", state)])
+    fn fctl(&self, args: &[&str]) -> Command {
+        let mut command = crate::fctl::command(args);
+        command.env("XDG_STATE_HOME", self.flink.dir());
+        command
     }
 
     /// Waits until the first line of `status` begins so.
@@ -320,7 +326,9 @@ impl Play {
     /// The command that a line proposes, typed as it stands.
     pub(crate) fn typed(&self, line: &str, more: &[&str]) -> Run {
         let command = proposed(line).unwrap_or_else(|| panic!("no command in {line}"));
-        self.fctl(&[&command.split(' ').skip(1).collect::<Vec<_>>()[..], more].concat())
+        finish(
+            &mut self.fctl(&[&command.split(' ').skip(1).collect::<Vec<_>>()[..], more].concat()),
+        )
     }
 
     /// The lines of `docs/monitoring.md` as they stand there, and how each must end and what it must say.

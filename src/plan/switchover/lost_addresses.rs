@@ -6,7 +6,7 @@
 //! and the job waits for slots for ever.
 
 use crate::cluster::{Cluster, Component, PublishState};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How long an address must be missing, in milliseconds. A new leader usually publishes it within
 /// half a second.
@@ -34,7 +34,7 @@ impl MissingAddresses {
             cluster.is_single_election() && component.state == PublishState::Missing
         };
         let components = cluster.components.iter();
-        let missing: Vec<LostAddress> = components
+        let missing: BTreeSet<LostAddress> = components
             .filter(is_missing)
             .filter_map(|component| {
                 Some(LostAddress {
@@ -76,6 +76,7 @@ impl AddressRequests {
     /// Returns the address whose request has been due for the longest time, and counts it as
     /// requested. `None` if no request is due.
     pub fn take_next(&mut self, lost: &[LostAddress], now_ms: i64) -> Option<LostAddress> {
+        let lost: BTreeSet<&LostAddress> = lost.iter().collect();
         self.next.retain(|address, _| lost.contains(address));
         for address in lost {
             self.next.entry(address.clone()).or_insert(NextRequest {
