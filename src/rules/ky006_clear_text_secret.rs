@@ -135,9 +135,26 @@ fn secret_kind(entry: &Entry, version: Version) -> Option<SecretKind> {
     };
     let text = without_access_key_ids(&text);
     // A placeholder for a host or a user does not excuse the password beside it.
-    let is_inside =
-        !is_harmless && holds_secret(&text) && holds_secret(&with_masked_placeholders(&text));
+    let is_inside = !is_harmless
+        && holds_secret(&text)
+        && holds_secret(&with_masked_placeholders(&without_user_domains(&text)));
     is_inside.then_some(SecretKind::PartOfValue)
+}
+
+/// Removes the `@` from `//host:1433;user=me@server`, which otherwise looks like the end of a password.
+fn without_user_domains(text: &str) -> String {
+    let parameters = text.split_inclusive(['?', '&', ';', ' ']).map(|parameter| {
+        let name = parameter.split('=').next().unwrap_or_default();
+        if ["user", "username"]
+            .iter()
+            .any(|user| name.eq_ignore_ascii_case(user))
+        {
+            parameter.replacen('@', "", 1)
+        } else {
+            parameter.to_owned()
+        }
+    });
+    parameters.collect()
 }
 
 /// The user of a URL gets a name instead of a mask, because one mask covers user and password.
