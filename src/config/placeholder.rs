@@ -23,6 +23,14 @@ pub fn has_placeholder(value: &str) -> bool {
     has_variable || has_expression || has_windows_variable(value) || is_in_percent_signs(value)
 }
 
+/// True if the whole value is `$NAME`, with or without quotes.
+pub fn is_shell_variable(value: &str) -> bool {
+    value
+        .trim_matches(['"', '\''])
+        .strip_prefix('$')
+        .is_some_and(is_upper_name)
+}
+
 /// Unlike a token, such a variable can stand inside of a word: `node%ID%`.
 fn has_windows_variable(value: &str) -> bool {
     let is_name =

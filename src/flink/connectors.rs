@@ -1,11 +1,11 @@
-//! Connectors of Flink SQL that no distribution of Flink contains. `tests/oracle/images.rs` checks
-//! that.
+//! Connectors, formats and libraries that jobs need, and that Flink's `lib` does not contain.
+//! `tests/oracle/connectors.rs` and `tests/oracle/needed_jars.rs` check that.
 
-const KAFKA: (&str, &str) = ("kafka", "connector-kafka");
+use crate::config::manifest::{JobNeed, contains_any};
 
 /// The value of `'connector'`, and a part of the name of each jar that has this connector.
 pub const SEPARATE_CONNECTORS: [(&str, &str); 6] = [
-    KAFKA,
+    ("kafka", "connector-kafka"),
     ("upsert-kafka", "connector-kafka"),
     ("jdbc", "connector-jdbc"),
     ("elasticsearch-7", "connector-elasticsearch"),
@@ -13,8 +13,112 @@ pub const SEPARATE_CONNECTORS: [(&str, &str); 6] = [
     ("postgres-cdc", "connector-postgres-cdc"),
 ];
 
-/// The entries of [`SEPARATE_CONNECTORS`] that a file with SQL uses.
-pub fn used_connectors(sql: &str) -> impl Iterator<Item = (&'static str, &'static str)> + use<> {
+/// True if a text in lower case names a jar, an artifact or a variable that can meet the need.
+pub fn is_provided_in(need: JobNeed, text: &str) -> bool {
+    const HADOOP_TEXTS: [&str; 5] = [
+        "hadoop-client",
+        "hadoop-common",
+        "hadoop_classpath",
+        "hadoop_home",
+        "shaded-hadoop",
+    ];
+
+    match need {
+        JobNeed::Connector(name) => SEPARATE_CONNECTORS
+            .iter()
+            .any(|(known, jar)| *known == name && text.contains(jar)),
+        JobNeed::Format(name) => contains_any(
+            text,
+            &[&format!("flink-{name}"), &format!("flink-sql-{name}")],
+        ),
+        JobNeed::Catalog(name) => text.contains(&format!("{name}-flink")),
+        // The jars of Flink CDC can contain the drivers.
+        JobNeed::PostgresDriver => contains_any(
+            text,
+            &[
+                "postgresql-4",
+                "postgresql-9",
+                "postgresql-$",
+                "postgresql.jar",
+                "org/postgresql",
+                "connector-postgres-cdc",
+            ],
+        ),
+        JobNeed::MysqlDriver => contains_any(text, &["mysql-connector", "connector-mysql-cdc"]),
+        JobNeed::Hadoop(_) => contains_any(text, &HADOOP_TEXTS),
+        JobNeed::S3Plugin => contains_any(
+            text,
+            &[
+                "s3-fs",
+                "allowed-fallback-filesystems",
+                "enable_built_in_plugins",
+            ],
+        ),
+    }
+}
+
+/// What a file with SQL needs, the connectors first.
+pub fn needs_of_sql(sql: &str) -> Vec<JobNeed> {
+    let code = without_blanks_and_comments(sql);
+    let sets = |key: &str, value: &str| code.contains(&format!("'{key}'='{value}'"));
+    let connectors = SEPARATE_CONNECTORS
+        .into_iter()
+        .filter(|(name, _)| sets("connector", name));
+    let mut needs: Vec<JobNeed> = connectors
+        .map(|(name, _)| JobNeed::Connector(name))
+        .collect();
+
+    let lists = code
+        .split("WITH(")
+        .flat_map(|part| part.split("with("))
+        .skip(1);
+    for options in lists.filter_map(|list| list.split_inclusive("')").next()) {
+        for need in needs_of_options(options) {
+            if !needs.contains(&need) {
+                needs.push(need);
+            }
+        }
+    }
+    needs
+}
+
+/// What one table or catalog needs besides its connector. `options` has no blanks.
+fn needs_of_options(options: &str) -> Vec<JobNeed> {
+    let value = |key: &str| {
+        options
+            .split_once(&format!("'{key}'='"))?
+            .1
+            .split('\'')
+            .next()
+    };
+    let starts_with =
+        |key: &str, start: &str| value(key).is_some_and(|value| value.starts_with(start));
+    let format = value("format").or_else(|| value("value.format"));
+
+    let mut needs = match (value("connector").or_else(|| value("type")), format) {
+        (Some("iceberg"), _) => vec![JobNeed::Catalog("iceberg"), JobNeed::Hadoop("Iceberg")],
+        (Some("paimon"), _) => vec![JobNeed::Catalog("paimon")],
+        (Some("filesystem"), Some("parquet")) => {
+            vec![JobNeed::Format("parquet"), JobNeed::Hadoop("Parquet")]
+        }
+        (Some("filesystem"), Some("orc")) => vec![JobNeed::Format("orc"), JobNeed::Hadoop("ORC")],
+        (Some(_), Some("avro")) => vec![JobNeed::Format("avro")],
+        (Some(_), Some("avro-confluent")) => vec![JobNeed::Format("avro-confluent")],
+        (Some("jdbc"), _) if starts_with("url", "jdbc:postgresql:") => {
+            vec![JobNeed::PostgresDriver]
+        }
+        (Some("jdbc"), _) if starts_with("url", "jdbc:mysql:") => vec![JobNeed::MysqlDriver],
+        _ => Vec::new(),
+    };
+    if value("connector") == Some("filesystem")
+        && (starts_with("path", "s3:") || starts_with("path", "s3a:"))
+    {
+        needs.push(JobNeed::S3Plugin);
+    }
+    needs
+}
+
+fn without_blanks_and_comments(sql: &str) -> String {
     let parts = sql.split("/*").enumerate();
     let outside_comments = parts.map(|(index, part)| match index {
         0 => part,
@@ -22,14 +126,11 @@ pub fn used_connectors(sql: &str) -> impl Iterator<Item = (&'static str, &'stati
     });
     let lines = outside_comments.flat_map(str::lines);
     let code = lines.map(|line| line.split("--").next().unwrap_or(line));
-    let letters: String = code.flat_map(str::split_whitespace).collect();
-
-    let all = SEPARATE_CONNECTORS.into_iter();
-    all.filter(move |(name, _)| letters.contains(&format!("'connector'='{name}'")))
+    code.flat_map(str::split_whitespace).collect()
 }
 
-/// The entries of [`SEPARATE_CONNECTORS`] that a job for PyFlink uses: in SQL, or as classes.
-pub fn connectors_of_python(text: &str) -> Vec<(&'static str, &'static str)> {
+/// What a job for PyFlink needs: in SQL, or as classes.
+pub fn needs_of_python(text: &str) -> Vec<JobNeed> {
     /// PyFlink has these classes, but not the Java classes behind them.
     const KAFKA_CALLS: [&str; 4] = [
         "FlinkKafkaConsumer(",
@@ -40,12 +141,19 @@ pub fn connectors_of_python(text: &str) -> Vec<(&'static str, &'static str)> {
 
     let lines = text.lines().map(str::trim_start);
     let code: Vec<&str> = lines.filter(|line| !line.starts_with('#')).collect();
-    if !code.iter().any(|line| line.starts_with("from pyflink")) {
+    let imports_pyflink = |line: &str| line.starts_with("from pyflink");
+    // Such a program imports PyFlink only in one of its modes.
+    let can_run_without_flink = !text.lines().any(imports_pyflink)
+        && contains_any(text, &[" KafkaConsumer(", " Consumer("]);
+    if can_run_without_flink || !code.iter().copied().any(imports_pyflink) {
         return Vec::new();
     }
 
     let code = code.join("\n");
-    let calls_kafka = KAFKA_CALLS.iter().any(|call| code.contains(call));
-    let kafka = calls_kafka.then_some(KAFKA);
-    kafka.into_iter().chain(used_connectors(&code)).collect()
+    let mut needs = needs_of_sql(&code);
+    let kafka = JobNeed::Connector("kafka");
+    if contains_any(&code, &KAFKA_CALLS) && !needs.contains(&kafka) {
+        needs.insert(0, kafka);
+    }
+    needs
 }

@@ -59,8 +59,10 @@ pub fn without_comments(text: &str) -> String {
 /// The fixed addresses of Kafka in the code, such as `kafka:9092`. The list is empty if they can be the
 /// defaults of a setting.
 pub fn kafka_addresses(code: &str) -> Vec<&str> {
-    const SETTING_TEXTS: [&str; 12] = [
+    const SETTING_TEXTS: [&str; 15] = [
         ".load(",
+        "@click.",
+        "BaseSettings",
         "DEFAULT",
         "OrDefault",
         "OrElse",
@@ -72,13 +74,16 @@ pub fn kafka_addresses(code: &str) -> Vec<&str> {
         "environ[",
         "getProperty",
         "getenv",
+        "typer.",
     ];
 
     if contains_any(code, &SETTING_TEXTS) {
         return Vec::new();
     }
     let is_setting = |line: &&str| {
-        contains_any(&line.to_lowercase(), &["bootstrap", "broker"]) && !line.contains(".get")
+        let line = line.to_lowercase();
+        let names_server = line.contains("kafka") && contains_any(&line, &["_host", "server"]);
+        (names_server || contains_any(&line, &["bootstrap", "broker"])) && !reads_setting(&line)
     };
     let texts = code
         .lines()
@@ -86,6 +91,14 @@ pub fn kafka_addresses(code: &str) -> Vec<&str> {
         .flat_map(|line| line.split(['"', '\'']));
     let addresses = texts.map(|text| text.trim_start_matches("PLAINTEXT://"));
     addresses.filter(|text| text.contains(':')).collect()
+}
+
+/// True for `config.get(...)` and `env("brokers", "localhost:9092")`, but not for a line that sets Kafka's own property.
+fn reads_setting(line: &str) -> bool {
+    let parts: Vec<&str> = line.split(['"', '\'']).take(3).collect();
+    let has_name = matches!(parts[..], [call, name, comma]
+        if call.ends_with('(') && comma.trim() == "," && !contains_any(name, &[":", "bootstrap.servers"]));
+    has_name || line.contains(".get")
 }
 
 /// True if a job reads from Kafka or a CDC table without end, and writes to files.

@@ -4,7 +4,7 @@ use super::cf001_dropped_line::belongs_elsewhere;
 use super::ky006_clear_text_secret::is_filled_in_later;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::FaultKind;
-use crate::config::placeholder::has_placeholder;
+use crate::config::placeholder::{has_placeholder, is_shell_variable};
 use crate::config::{NoteKind, Span};
 use crate::report::Severity;
 use crate::words::{counted, shortened};
@@ -17,7 +17,7 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 Values and lines with placeholders of a template: `${NAME}`, `{{ name }}`, `{% if %}`, `%NAME%`, `<% name %>`, `__NAME__`,
-`@NAME@`, `#{name}#`. There is one finding for the whole file, at the first placeholder.
+`@NAME@`, `#{name}#`, and `$NAME` as a secret. There is one finding for the whole file, at the first placeholder.
 
 Text of Flink's own examples that was never replaced is reported, too: `hdfs://namenode-host:port/flink`, and
 `com.job.ClassName` or `<job arguments>` among the arguments of a container. In a recursive search, such a container is
@@ -90,7 +90,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     // `flink-daemon.sh` evaluates `env.*` in the shell: `${FLINK_LOG_DIR}` there is resolved.
     let values = subject
         .written()
-        .filter(|e| !e.key.starts_with("env.") && has_placeholder(&e.text()))
+        .filter(|e| !e.key.starts_with("env."))
+        .filter(|e| has_placeholder(&e.text()) || e.secret && is_shell_variable(&e.text()))
         .filter(|e| !e.secret || is_filled_in_later(e))
         .map(|e| (e.value_span, Some(e)));
     let lines = subject.config.notes.iter().filter_map(|note| {

@@ -17,7 +17,7 @@ you name, fctl prints the same reason, and ends with exit code 3.
 
 fctl renders the templates of a Helm chart that starts Flink with its default values. It reports invalid YAML that a template
 writes itself, unless an empty value beside it can be the cause. It also reports an `include` of a name that no chart of the
-project defines, if the chart has no dependencies, and a name with a hyphen, such as `.Values.task-slots`.
+project defines, if the chart has no dependencies, and a hyphen that Helm refuses: `.Values.task-slots`, `{{ end-}}`.
 
 Other templates are left out: another program turns them into YAML. So is a file that is invalid at a placeholder such as
 `{ ACCOUNT ID }`.
@@ -63,6 +63,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                     "no file of the chart defines the template `{name}`: Helm refuses the chart"
                 ),
                 "correct the name, or define it in `templates/_helpers.tpl`",
+            ),
+            FaultKind::MisplacedHyphen => (
+                "the blanks around this hyphen are wrong: Helm refuses the chart".to_owned(),
+                "write the hyphen next to the braces, with a blank on its other side: `{{- end -}}`",
             ),
             FaultKind::HyphenInTemplate => {
                 report_hyphen(subject, findings, fault.place);

@@ -1,7 +1,7 @@
 //! MA025: the cluster of a compose file lacks a jar that its jobs need.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, Library};
+use crate::config::manifest::{FaultKind, JobNeed, Library};
 use crate::report::Severity;
 use crate::words::counted;
 
@@ -16,9 +16,10 @@ Compose files, and the repository around them:
 
 - A service mounts a jar into `/opt/flink/lib`, and the Git repository does not have it. The rule is silent if `.gitignore`
   hides the jar, or if a script, a build or a page can download jars.
-- A service gets a `.sql` file or a job for PyFlink, from a volume or its Dockerfile. That file uses the connector for Kafka,
-  JDBC, Elasticsearch, or the changes in MySQL or PostgreSQL.
-  The rule is silent if the image, a volume or a command can add a jar, or if a file of the repository names that jar.
+- A service gets a `.sql` file or a job for PyFlink, from a volume or its Dockerfile. That file needs a jar that no file of the
+  repository names: a connector (Kafka, JDBC, Elasticsearch, CDC, Iceberg, Paimon), a format (Avro, ORC, Parquet), the driver of
+  MySQL or PostgreSQL, Hadoop for Iceberg, ORC or Parquet, or a plugin for a table on S3.
+  The rule is silent if the containers can get a directory of jars, or a jar whose contents fctl does not know.
 - A Dockerfile puts `flink-connector-kafka` into `lib`, and nothing adds `kafka-clients` there. A copy in the jar of the job
   does not help, because Flink loads the connector from `lib`.
 - A Dockerfile downloads `flink-sql-connector-mysql-cdc` 3.1 to 3.5 into `lib`, and nothing adds the driver of MySQL.
@@ -44,7 +45,7 @@ volumes:
 ```
 
 ## Flink versions
-All. Tried with the jars of 1.15 and 2.3.",
+All. Tried with the jars of 1.15 to 2.3.",
     check: Check::Config(check),
 };
 
@@ -74,15 +75,14 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 ),
                 "add the jars to the repository; or delete their volumes, and download them in a Dockerfile",
             ),
-            FaultKind::MissingConnector {
-                job_file,
-                connector,
-            } => (
-                format!(
-                    "{job_file} uses the connector {connector}, which this image does not have: Flink refuses the job"
-                ),
-                "put the jar of each connector of the job into /opt/flink/lib of each container of Flink, with a volume or a Dockerfile",
-            ),
+            FaultKind::UnmetNeeds { job_file, needs } => {
+                if let Some(first) = needs.first() {
+                    findings
+                        .at(severity, fault.place, need_text(job_file, *first))
+                        .help(help_text(needs));
+                }
+                continue;
+            }
             FaultKind::ThinConnector {
                 jar,
                 library: Library::MysqlDriver,
@@ -102,4 +102,64 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         };
         findings.at(severity, fault.place, message).help(help);
     }
+}
+
+/// `orders.sql uses the format avro, which this image does not have: Flink refuses the job`
+fn need_text(job_file: &str, need: JobNeed) -> String {
+    let (what, effect) = match need {
+        JobNeed::Connector(name) => (
+            format!("uses the connector {name}"),
+            "Flink refuses the job",
+        ),
+        JobNeed::Format(name) => (format!("uses the format {name}"), "Flink refuses the job"),
+        JobNeed::Catalog(name) => (format!("uses the catalog {name}"), "Flink refuses the job"),
+        JobNeed::PostgresDriver => ("needs the driver of PostgreSQL".to_owned(), "the job fails"),
+        JobNeed::MysqlDriver => ("needs the driver of MySQL".to_owned(), "the job fails"),
+        JobNeed::Hadoop(user) => (format!("uses {user} and so needs Hadoop"), "the job fails"),
+        JobNeed::S3Plugin => ("needs an enabled plugin for S3".to_owned(), "the job fails"),
+    };
+    format!("{job_file} {what}, which this image does not have: {effect}")
+}
+
+/// `in each container of Flink, add to /opt/flink/lib: flink-sql-avro, postgresql`
+fn help_text(needs: &[JobNeed]) -> String {
+    let mut jars: Vec<String> = needs.iter().copied().filter_map(artifact_name).collect();
+    jars.sort();
+    jars.dedup();
+
+    let mut steps = Vec::new();
+    if !jars.is_empty() {
+        steps.push(format!("add to /opt/flink/lib: {}", jars.join(", ")));
+    }
+    if needs.contains(&JobNeed::S3Plugin) {
+        steps.push("set ENABLE_BUILT_IN_PLUGINS to flink-s3-fs-hadoop-VERSION.jar, with the exact version of the image".to_owned());
+    }
+    if needs.contains(&JobNeed::Catalog("iceberg")) || needs.contains(&JobNeed::Hadoop("Iceberg")) {
+        steps.push("for Hive or S3, Iceberg needs their libraries, too".to_owned());
+    }
+    format!("in each container of Flink, {}", steps.join("; "))
+}
+
+/// The name in Maven Central. `None` for a jar that the image already has in `opt`.
+fn artifact_name(need: JobNeed) -> Option<String> {
+    Some(match need {
+        JobNeed::Connector("jdbc") => {
+            "flink-connector-jdbc (for Flink 2, its parts `core` and that of the database)"
+                .to_owned()
+        }
+        JobNeed::Connector("mysql-cdc") => {
+            "flink-sql-connector-mysql-cdc with mysql-connector-java 8.0.27".to_owned()
+        }
+        JobNeed::Connector("upsert-kafka") => "flink-sql-connector-kafka".to_owned(),
+        JobNeed::Connector("elasticsearch-7") => "flink-sql-connector-elasticsearch7".to_owned(),
+        JobNeed::Connector(name) => format!("flink-sql-connector-{name}"),
+        JobNeed::Format("avro-confluent") => "flink-sql-avro-confluent-registry".to_owned(),
+        JobNeed::Format(name) => format!("flink-sql-{name}"),
+        JobNeed::Catalog("iceberg") => "iceberg-flink-runtime-VERSION".to_owned(),
+        JobNeed::Catalog(name) => format!("{name}-flink-VERSION with flink-shaded-hadoop-2-uber"),
+        JobNeed::PostgresDriver => "postgresql".to_owned(),
+        JobNeed::MysqlDriver => "mysql-connector-j".to_owned(),
+        JobNeed::Hadoop(_) => "flink-shaded-hadoop-2-uber".to_owned(),
+        JobNeed::S3Plugin => return None,
+    })
 }

@@ -1,21 +1,24 @@
-//! MA028: a job in a container uses Kafka's address for the host.
+//! MA028: a job in a container has an address of Kafka that does not work there.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, JobFault};
+use crate::config::manifest::{FaultKind, JobFault, KafkaMistake};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
     id: "MA028",
     name: "unreached-kafka",
     severity: Severity::Warning,
-    summary: "A job in a container uses the address that Kafka has for the host: it cannot read or write its topics",
+    summary: "A job in a container has an address of Kafka that does not work there: it cannot read or write its topics",
     explain: "\
 ## What it checks
-The fixed addresses of Kafka in the jobs around a compose file. The rule reports the first job that calls a service of the
-file at a port for which `KAFKA_ADVERTISED_LISTENERS` names `localhost`.
+The fixed addresses of Kafka in the jobs around a compose file. The rule reports the first job that calls one of these:
+
+- a broker of the file, at a port for which `KAFKA_ADVERTISED_LISTENERS` names `localhost`, or at which it does not listen;
+- a name that no service has;
+- `localhost`, if a command submits this job in a container. Other jobs can be meant for the developer's machine.
 
 The rule is silent for a job that reads variables or arguments, and if Flink uses the network of the host or of another
-container. A job that calls `localhost` itself is not reported, because it can be meant for the developer's machine.
+container.
 
 ## Why it matters
 In a container, `localhost` is the container itself. A client uses the address in the job only for its first request, and
@@ -34,7 +37,7 @@ Use the listener that advertises the name of the service:
 ```
 
 ## Flink versions
-All. Tried with 1.17 and 2.0, and Kafka 3.9.",
+All. The advertised address was tried with 1.17 and 2.0, and Kafka 3.9.",
     check: Check::Config(check),
 };
 
@@ -43,15 +46,23 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let FaultKind::Job(JobFault::UnreachedKafka {
             job_file,
             address,
-            advertised,
+            mistake,
             working,
         }) = &fault.kind
         else {
             continue;
         };
 
+        let reason = match mistake {
+            KafkaMistake::ListenerForHost { advertised } => {
+                &format!("where Kafka advertises {advertised}")
+            }
+            KafkaMistake::Localhost => "which is the container itself",
+            KafkaMistake::UnknownHost => "but no service has this name",
+            KafkaMistake::ClosedPort => "where Kafka has no listener",
+        };
         let message = format!(
-            "{job_file} calls {address}, where Kafka advertises {advertised}: from this container, the job cannot use its topics"
+            "{job_file} calls {address}, {reason}: from this container, the job cannot use its topics"
         );
         let help = match working {
             Some(address) => format!("write {address} in the job"),

@@ -80,6 +80,8 @@ fn a_job_needs_the_listener_for_containers() {
     }
     for code in [
         "BROKERS = 'broker:29092'",
+        "BROKERS = setting('BROKERS', 'broker:9092')",
+        "@click.option('--brokers', default='broker:9092')",
         "BROKERS = os.getenv('BROKERS', 'broker:9092')",
         "BROKERS = 'broker:29092' if in_docker else 'broker:9092'",
         "BROKERS = os.environ['BROKERS'] or 'broker:9092'",
@@ -134,4 +136,51 @@ fn the_interval_of_a_health_check_is_not_for_checkpoints() {
         "healthcheck:\n  interval: 5s",
     );
     assert_eq!(with_job("CP012", &compose, FILE_JOB, ""), WARNING);
+}
+
+#[test]
+fn a_job_needs_the_name_and_the_port_of_its_broker() {
+    let check = |others: &str, address: &str| {
+        let compose = cluster("", others) + BROKER;
+        with_job("MA028", &compose, &format!("KAFKA_HOST = '{address}'"), "")
+    };
+
+    assert_eq!(check("", "kafka:29092"), WARNING);
+    assert_eq!(check("", "broker:19092"), WARNING);
+    assert_eq!(
+        check("extra_hosts: ['kafka:192.0.2.1']", "kafka:29092"),
+        NONE
+    );
+    for address in [
+        "kafka.example:9092",
+        "mosquitto:1883",
+        "wren-broker-1:29092",
+        "{host}:9092",
+        "HOST:9092",
+    ] {
+        assert_eq!(check("", address), NONE, "{address}");
+    }
+}
+
+#[test]
+fn localhost_is_wrong_for_a_job_that_is_submitted_in_a_container() {
+    const SUBMIT: &str = "docker compose exec jobmanager flink run -py /jobs/wren.py";
+    let check = |script: &str| {
+        with_job(
+            "MA028",
+            &(cluster("", "") + BROKER),
+            "BROKERS = 'localhost:9092'",
+            script,
+        )
+    };
+
+    assert_eq!(check(SUBMIT), WARNING);
+    for script in [
+        "python jobs/wren.py",
+        "flink run -py jobs/wren.py",
+        &SUBMIT.replace("wren", "lark"),
+        &format!("sed -i s/localhost:/broker:2/ jobs/*\n{SUBMIT}"),
+    ] {
+        assert_eq!(check(script), NONE, "{script}");
+    }
 }

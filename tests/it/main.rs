@@ -68,6 +68,7 @@ mod migrate_files;
 mod missing_parts;
 mod mixed_repositories;
 mod mutations;
+mod needed_jars;
 mod nested_keys;
 mod operator_objects;
 mod operator_projects;

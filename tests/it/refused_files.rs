@@ -130,6 +130,42 @@ fn a_name_in_a_template_has_a_hyphen() {
     }
 }
 
+/// Compared with Helm 3.9 and 4.2.
+#[test]
+fn a_hyphen_at_the_braces_needs_a_blank_on_its_other_side() {
+    let check = |action: &str| in_chart(&pod(&format!("      workingDir: /a{action}b")), &[]);
+    for action in [
+        "{{ if 1 }}{{ end-}}",
+        "{{ \"a\"-}}",
+        "{{ 1 - }}",
+        "{{-if 1 }}{{ end }}",
+        "{{ - if 1 }}{{ end }}",
+        "{{/* a */-}}",
+        "{{-/* a */}}",
+    ] {
+        assert_eq!(check(action), ["error"], "{action}");
+    }
+    for action in [
+        "{{-1}}",
+        "{{ -1 }}",
+        "{{- 1 -}}",
+        "{{- /* a- */ -}}",
+        "{{ \"-\" }}",
+    ] {
+        assert_eq!(check(action), NONE, "{action}");
+    }
+}
+
+#[test]
+fn an_invalid_compose_file_only_builds_flink() {
+    let compose = "services:\n  flink:\n    build: .\n    user: ***\n";
+    assert_eq!(in_compose("CF021", compose, &[]), ["error"]);
+    assert_eq!(
+        in_compose("CF021", &compose.replace("flink", "web"), &[]),
+        NONE
+    );
+}
+
 /// The findings for a compose file with another service, which has this entry in `environment`.
 fn with_variable(entry: &str) -> Vec<String> {
     let flink = with_options("", "");

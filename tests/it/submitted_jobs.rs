@@ -372,3 +372,21 @@ fn the_dockerfile_beside_the_manifest_builds_a_local_image() {
     assert_eq!(check("team/wren", ""), NONE);
     assert_eq!(check("wren", "docker build -t lark ."), NONE);
 }
+
+#[test]
+fn a_setting_of_the_job_decides_about_checkpoints() {
+    let check = |code: &str| {
+        let manifest = deployment("", "job: {entryClass: a.Wren}");
+        let job = format!("env = S.getExecutionEnvironment();\nif (usesCheckpoints) {{\n{code}");
+        severities(
+            "HA029",
+            &[
+                GIT,
+                ("wren.yaml", &manifest),
+                ("src/main/java/a/Wren.java", &job),
+            ],
+        )
+    };
+    assert_eq!(check("env.enableCheckpointing(9);\n}"), NONE);
+    assert_eq!(check("}\nenv.enableCheckpointing(9);"), WARNING);
+}

@@ -122,3 +122,23 @@ fn the_text_beside_a_placeholder_can_be_no_password() {
         assert!(!has_warning_of_secret(line), "{line}");
     }
 }
+
+#[test]
+fn flink_does_not_replace_a_variable_for_a_secret() {
+    let infos = rules("flink-conf.yaml", "s3.secret-key: $WREN_KEY\n", "info");
+    assert!(infos.contains(&"CF012".to_owned()), "{infos:?}");
+}
+
+#[test]
+fn a_user_with_a_domain_is_no_password() {
+    for (url, is_secret) in [
+        ("db:5432/wren?user=me@server", false),
+        ("db:1433;database=wren;userName=me@server", false),
+        ("db:5432/wren?user=me@server&password=k9q7Lm2w", true),
+        ("me:k9q7Lm2w@db:5432/wren?user=me@server", true),
+    ] {
+        let line = format!("env.java.opts: -Ddb=jdbc:sql://{url}\n");
+        let warnings = rules("flink-conf.yaml", &line, "warning");
+        assert_eq!(warnings.contains(&"KY006".to_owned()), is_secret, "{url}");
+    }
+}

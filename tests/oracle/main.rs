@@ -35,6 +35,7 @@ mod mended;
 mod migrate;
 mod mistake_kinds;
 mod mistakes;
+mod needed_jars;
 mod nested_keys;
 mod operator;
 mod payloads;

@@ -11,6 +11,7 @@ use super::files_around::{
 use super::job_checks::find_job_fault;
 use super::job_code::JobCode;
 use super::job_directory::job_directory_fault;
+use super::listed_file::is_listed;
 use super::missing_jars::missing_jar;
 use super::missing_paths::{is_missing_context, is_missing_file};
 use super::readers::{ServiceFile, find_service};
@@ -70,8 +71,8 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         let shared = faults.extract_if(.., is_shared).collect();
         faults.extend(merge_same(shared));
 
-        // Such a configuration was only made for the faults.
-        !(had_faults && inner.started.faults.is_empty() && is_empty(inner))
+        let was_only_for_faults = had_faults && inner.started.faults.is_empty() && is_empty(inner);
+        !was_only_for_faults || is_listed(text.file)
     });
 }
 

@@ -6,11 +6,12 @@ use super::files_around::{is_script, is_yaml};
 use super::job_code::{JobCode, without_block_comments};
 use super::job_directory::project_of;
 use super::job_jar::cluster_java_fault;
+use super::kafka_address::unreached_kafka;
 use super::missing_jars::given_paths;
 use super::needed_slots::too_few_slots;
 use super::project_files::{ProjectFiles, repository_root};
-use crate::config::manifest::{DerivedImage, JobCheck, JobFault, KafkaBroker, contains_any};
-use crate::flink::job_source::{kafka_addresses, streams_into_files, without_comments};
+use crate::config::manifest::{DerivedImage, JobCheck, JobFault, contains_any};
+use crate::flink::job_source::{streams_into_files, without_comments};
 use crate::io::ConfigFile;
 use std::path::{Path, PathBuf};
 
@@ -34,7 +35,7 @@ pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<JobFa
         JobCheck::Output => unfinished_files(jobs, &services, &root),
         // Further volumes do not matter for this check.
         JobCheck::Java => return cluster_java_fault(file, &services),
-        JobCheck::Kafka => job_with_host_listener(jobs, &services, &path),
+        JobCheck::Kafka => unreached_kafka(jobs, &services, &root, &file.bounds),
         JobCheck::Slots => too_few_slots(jobs, &services, &root, &file.bounds),
     };
     fault.filter(|_| {
@@ -61,23 +62,6 @@ fn unfinished_files(
     (!may_turn_checkpoints_on(root)).then_some(JobFault::UnfinishedFiles { job_file })
 }
 
-fn job_with_host_listener(
-    mut jobs: impl Iterator<Item = (String, String)>,
-    services: &[&DescribedContainer],
-    compose_file: &Path,
-) -> Option<JobFault> {
-    if !services.iter().all(|service| service.has_own_localhost) {
-        return None;
-    }
-
-    let brokers = KafkaBroker::all_in(&read_text(compose_file)?);
-    jobs.find_map(|(name, text)| {
-        brokers
-            .iter()
-            .find_map(|broker| unreached_kafka(broker, &name, &text))
-    })
-}
-
 /// The jobs below `project`. If the repository has another cluster for them, only those that the containers get.
 fn own_jobs<'a>(
     code: &'a JobCode,
@@ -102,22 +86,6 @@ fn own_jobs<'a>(
             .iter()
             .filter_map(|place| job.strip_prefix(place).ok());
         below.any(|below| below.iter().all(|name| name != "tests"))
-    })
-}
-
-fn unreached_kafka(broker: &KafkaBroker, job_file: &str, text: &str) -> Option<JobFault> {
-    let mut wrong = broker.addresses_for_host();
-    let (address, advertised) = wrong.find(|(address, _)| text.contains(address))?;
-    let (code, working) = (without_comments(text), broker.address_for_containers());
-
-    // A job with both addresses can choose between them.
-    let is_used = kafka_addresses(&code).contains(&address.as_str())
-        && !working.iter().any(|other| code.contains(other));
-    is_used.then(|| JobFault::UnreachedKafka {
-        job_file: job_file.to_owned(),
-        address,
-        advertised,
-        working,
     })
 }
 

@@ -9,7 +9,7 @@ use super::job_version::{built_version, named_version};
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::dockerfile;
 use crate::config::manifest::{contains_any, file_name, path_of_file_uri};
-use crate::flink::job_source::is_stream_job;
+use crate::flink::job_source::{is_stream_job, without_comments};
 use crate::flink::version::NamedVersion;
 use crate::flink::{Version, options, removed_classes};
 use crate::io::ConfigFile;
@@ -245,7 +245,7 @@ impl JobCode {
             .to_string_lossy()
             .into_owned();
         files
-            .all(|file| self.checkpointing_jobs.contains(file))
+            .all(|file| self.checkpointing_jobs.contains(file) && !has_checkpoint_switch(file))
             .then_some(name)
     }
 
@@ -279,6 +279,23 @@ impl JobCode {
             self.old_job = class.map(|class| (path.to_owned(), class));
         }
     }
+}
+
+/// True if a job turns checkpoints on only inside of a block such as `if (checkpointingEnabled)`.
+fn has_checkpoint_switch(job: &Path) -> bool {
+    let text = without_comments(&without_block_comments(&read_text(job).unwrap_or_default()));
+    let Some(call) = TURNS_ON.iter().find_map(|call| text.find(call)) else {
+        return false;
+    };
+
+    let mut block = text[..call]
+        .lines()
+        .rev()
+        .take_while(|line| !line.contains('}'));
+    block.any(|line| {
+        (line.starts_with("if ") || line.starts_with("if("))
+            && line.to_lowercase().contains("checkpoint")
+    })
 }
 
 /// `orders` for `orders/src/main/java/Job.java`.

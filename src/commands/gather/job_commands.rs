@@ -63,6 +63,14 @@ impl JobCommands {
                 .any(|line| contains_any(line, &CHANGING_TEXTS))
     }
 
+    /// True if a command names the file or the class of a job, and submits it from a container.
+    pub(super) fn is_submitted_in_container(&self, file_name: &str) -> bool {
+        let (class, _) = file_name.rsplit_once('.').unwrap_or_default();
+        !self.has_client_on_host
+            && self.is_submitted(file_name) == Some(true)
+            && self.lines.iter().any(|line| line.contains(class))
+    }
+
     /// Whether a command submits the job with this file name. `None` for the source of a jar, if there is no
     /// command at all.
     pub(super) fn is_submitted(&self, file_name: &str) -> Option<bool> {

@@ -4,14 +4,16 @@ use super::cache::Cache;
 use super::containers::{DescribedContainer, read_text, services_of};
 use super::files_around::{is_script, is_yaml};
 use super::missing_paths::is_missing_file;
+use super::named_jars::NamedJars;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::Span;
 use crate::config::manifest::{
-    ContainerFault, DerivedImage, FaultKind, connector_for_flink_1, contains_any, file_name,
+    ContainerFault, DerivedImage, FaultKind, JobNeed, connector_for_flink_1, contains_any,
+    file_name, is_directory_for_jars,
 };
-use crate::flink::connectors::{SEPARATE_CONNECTORS, connectors_of_python, used_connectors};
+use crate::flink::connectors::{is_provided_in, needs_of_python, needs_of_sql};
 use crate::io::ConfigFile;
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -19,7 +21,7 @@ use std::sync::Arc;
 const MOST_FILES: usize = 1_000;
 const MOST_BYTES: usize = 10_000_000;
 
-/// The files that count besides scripts, pages and YAML.
+/// The files that count besides scripts, pages, YAML and files with variables.
 const EXTENSIONS: [&str; 9] = [
     "bat", "gradle", "kts", "py", "sbt", "sql", "toml", "txt", "xml",
 ];
@@ -53,8 +55,8 @@ pub(super) fn missing_jar(file: &ConfigFile, place: Span) -> Option<ContainerFau
         .partition(|service| service.role.is_some() || service.image.is_some());
 
     let fault = missing_mount(file, path, &of_flink).or_else(|| {
-        let kind = mounted_old_connector(&of_flink)
-            .or_else(|| missing_connector(file, &of_flink, &others))?;
+        let kind =
+            mounted_old_connector(&of_flink).or_else(|| unmet_needs(file, &of_flink, &others))?;
         Some(ContainerFault::new(kind, place))
     });
     let mut services = of_flink.iter();
@@ -131,8 +133,8 @@ fn start_outside_comments(text: &str, word: &str) -> Option<usize> {
     })
 }
 
-/// Reports the first file with SQL or Python that only services of Flink get, and whose connector is nowhere.
-fn missing_connector(
+/// Reports the first file with SQL or Python that only services of Flink get, and that needs a jar that is nowhere.
+fn unmet_needs(
     file: &ConfigFile,
     of_flink: &[&DescribedContainer],
     others: &[&DescribedContainer],
@@ -141,21 +143,33 @@ fn missing_connector(
         .iter()
         .flat_map(|service| given_paths(service))
         .collect();
-    if given.is_empty() || !of_flink.iter().all(|c| has_only_jars_of_flink(c)) {
+    if given.is_empty()
+        || !of_flink
+            .iter()
+            .all(|c| has_only_jars_of_flink(c) || names_its_jars(c))
+    {
         return None;
     }
 
     let is_for_flink = |job_file: &Path| {
         let mut of_others = others.iter().flat_map(|service| &service.host_paths);
-        given.iter().any(|path| job_file.starts_with(path))
-            && !of_others.any(|path| job_file.starts_with(path))
+        is_given(job_file, &given) && !of_others.any(|path| job_file.starts_with(path))
     };
     let sources = JarSources::around(file)?;
-    let mut unserved = Option::as_ref(&sources)?.unserved_jobs.iter();
-    let (job_file, connector) = unserved.find(|(path, _)| is_for_flink(path))?;
-    Some(FaultKind::MissingConnector {
+    let sources = Option::as_ref(&sources)?;
+    let has_no_further_jars =
+        !sources.adds_jars && of_flink.iter().all(|c| has_only_jars_of_flink(c));
+    if !has_no_further_jars && !sources.are_jars_known {
+        return None;
+    }
+
+    let (job_file, needs) = sources
+        .unserved_jobs
+        .iter()
+        .find(|(path, _)| is_for_flink(path))?;
+    Some(FaultKind::UnmetNeeds {
         job_file: job_file.file_name()?.to_string_lossy().into_owned(),
-        connector: (*connector).to_owned(),
+        needs: needs.clone(),
     })
 }
 
@@ -166,6 +180,15 @@ pub(super) fn given_paths(service: &DescribedContainer) -> Vec<PathBuf> {
     let all = service.host_paths.iter().cloned().chain(copied);
     // The whole project also has the SQL of other programs.
     all.filter(|path| !service.path.starts_with(path)).collect()
+}
+
+/// True if one of the [`given_paths`] contains a file, or is a pattern such as `*.sql` for it.
+pub(super) fn is_given(file: &Path, given: &[PathBuf]) -> bool {
+    let extension = file.extension().unwrap_or_default();
+    let pattern = file.with_file_name("*").with_extension(extension);
+    given
+        .iter()
+        .any(|path| file.starts_with(path) || *path == pattern)
 }
 
 /// True if neither the image nor a volume or the command of a service can add a jar.
@@ -179,12 +202,27 @@ fn has_only_jars_of_flink(service: &DescribedContainer) -> bool {
         && !texts.any(|text| contains_any(text, &JAR_WORDS) || text == "/opt/flink")
 }
 
+/// True if the image, the volumes and the command of a service add jars only one by one.
+fn names_its_jars(service: &DescribedContainer) -> bool {
+    let derived = service.built_image.as_ref().and_then(DerivedImage::of);
+    let mut targets = service.volumes.iter().map(|volume| &volume.target);
+    let mut words = service.variables.command.iter();
+
+    (service.has_official_image || derived.is_some_and(DerivedImage::names_its_jars))
+        && !targets.any(|target| is_directory_for_jars(target))
+        && !words.any(|word| contains_any(word, &["cp ", "ln ", "tar ", "unzip "]))
+}
+
 /// How a repository can provide jars.
 struct JarSources {
     /// True if a script, a build, a page or a submodule can bring jars.
     can_fetch: bool,
-    /// The files with SQL or Python whose connector nothing names or adds, each with that connector.
-    unserved_jobs: Vec<(PathBuf, &'static str)>,
+    /// True if a job, a script or a page gives jars to Flink.
+    adds_jars: bool,
+    /// True if fctl knows what each jar contains that the repository speaks of.
+    are_jars_known: bool,
+    /// The files with SQL or Python, each with its needs for which no file names a jar.
+    unserved_jobs: Vec<(PathBuf, Vec<JobNeed>)>,
 }
 
 impl JarSources {
@@ -201,6 +239,7 @@ impl JarSources {
         let is_read = |path: &&PathBuf| {
             is_script(path)
                 || is_yaml(path)
+                || file_name(&path.to_string_lossy()).contains("env")
                 || EXTENSIONS.iter().any(|end| has_extension(path, end))
         };
         let paths: Vec<&PathBuf> = project.files.iter().filter(is_read).collect();
@@ -214,17 +253,19 @@ impl JarSources {
             .filter_map(|path| path.file_name()?.to_str());
         let mut all_text = names.collect::<Vec<_>>().join("\n");
         let mut can_fetch = root.join(".gitmodules").exists();
-        let mut used = Vec::new();
+        let mut named = NamedJars::default();
+        named.add_text(&all_text);
+
+        let mut jobs = Vec::new();
         for path in paths {
             let text = read_text(path).unwrap_or_default();
-            if has_extension(path, "sql") {
-                used.extend(used_connectors(&text).map(|(name, _)| (path.clone(), name)));
-            } else if has_extension(path, "py") {
-                let connectors = connectors_of_python(&text).into_iter();
-                used.extend(connectors.map(|(name, _)| (path.clone(), name)));
-            }
+            jobs.push((path.clone(), needs_of_file(path, &text)));
 
             let text = text.to_lowercase();
+            // The jars of Spark or Kafka Connect do not count.
+            if text.contains("flink") {
+                named.add_text(&text);
+            }
             can_fetch |= fetches_jars(path, &text);
             all_text.push_str(&text);
             if all_text.len() > MOST_BYTES {
@@ -232,17 +273,40 @@ impl JarSources {
             }
         }
 
-        let adds_any = contains_any(&all_text, &ADDING_TEXTS);
-        let named = SEPARATE_CONNECTORS
-            .iter()
-            .filter(|(_, jar)| adds_any || all_text.contains(jar));
-        let served: Vec<&str> = named.map(|(name, _)| *name).collect();
-        used.retain(|(_, name)| !served.contains(name));
+        remove_provided(&mut jobs, &all_text, &named);
+        let adds_jars = contains_any(&all_text, &ADDING_TEXTS);
+        let speaks_of_jars = adds_jars || contains_any(&all_text, &["jar", "org.apache.flink"]);
         Some(Self {
             can_fetch,
-            unserved_jobs: used,
+            adds_jars,
+            are_jars_known: named.are_all_known() || !speaks_of_jars,
+            unserved_jobs: jobs,
         })
     }
+}
+
+fn needs_of_file(path: &Path, text: &str) -> Vec<JobNeed> {
+    match path.extension().and_then(|extension| extension.to_str()) {
+        Some("sql") => needs_of_sql(text),
+        Some("py") => needs_of_python(text),
+        _ => Vec::new(),
+    }
+}
+
+/// Removes the needs for which the text of the repository names a jar, and the jobs that have no others.
+fn remove_provided(jobs: &mut Vec<(PathBuf, Vec<JobNeed>)>, text: &str, named: &NamedJars) {
+    let mut unmet: HashSet<JobNeed> = jobs.iter().flat_map(|(_, needs)| needs).copied().collect();
+    unmet.retain(|need| match need {
+        JobNeed::Hadoop(_) if named.has_s3_outside_plugins => false,
+        // XF004 reports the same cause for the directory of checkpoints.
+        JobNeed::S3Plugin if text.contains("dir: s3") => false,
+        _ => !is_provided_in(*need, text),
+    });
+
+    jobs.retain_mut(|(_, needs)| {
+        needs.retain(|need| unmet.contains(need));
+        !needs.is_empty()
+    });
 }
 
 /// `text` is in lower case.

@@ -5,6 +5,7 @@ use super::containers::{normalized, read_text};
 use super::file_text::FileText;
 use super::files_around::{has_word, is_script, is_yaml};
 use super::kustomize;
+use super::listed_file::is_listed;
 use super::old_job::old_job_fault;
 use super::project_files::ProjectFiles;
 use super::project_image::base_image;
@@ -65,6 +66,7 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
             is_true(fault) && resolve_project_fault(text.file, fault).is_some()
         });
         !(had_faults && inner.started.faults.is_empty() && inner.is_only_for_faults())
+            || is_listed(text.file)
     });
 }
 

@@ -1,6 +1,6 @@
 //! What can be wrong with a container, apart from its configuration.
 
-use super::job_fault::{JobCheck, JobFault};
+use super::job_fault::{JobCheck, JobFault, JobNeed};
 use super::probe::ClosedPort;
 use super::secret_variable::SecretVariable;
 use super::submission::JobClient;
@@ -56,8 +56,11 @@ pub enum FaultKind {
     MissingJar { source: String, others: usize },
     /// An option for the JVM loads an agent from `path`, which the container does not have.
     MissingAgent { path: String },
-    /// The services get a file with SQL that uses this connector, and nothing adds its jar.
-    MissingConnector { job_file: String, connector: String },
+    /// The services get a file with SQL or Python, and nothing adds the jars for these needs.
+    UnmetNeeds {
+        job_file: String,
+        needs: Vec<JobNeed>,
+    },
     /// A JobManager has this image without a version. The caller replaces this by `OldJob`, if the
     /// repository has such a job.
     UncheckedJobs { image: String },
@@ -232,6 +235,8 @@ pub enum FaultKind {
     InvalidTemplate { reason: String },
     /// A template of a chart has a field or a variable with a hyphen in its name.
     HyphenInTemplate,
+    /// A template of a chart has an action such as `{{ end-}}` or `{{ - if`.
+    MisplacedHyphen,
     /// A template of a chart includes another one, which no file defines.
     UndefinedTemplate { name: String },
     /// The pods that mount a ConfigMap are in another namespace.
@@ -316,6 +321,7 @@ impl FaultKind {
             Self::InvalidYaml { .. }
                 | Self::InvalidTemplate { .. }
                 | Self::HyphenInTemplate
+                | Self::MisplacedHyphen
                 | Self::UndefinedTemplate { .. }
         )
     }

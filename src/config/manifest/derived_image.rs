@@ -1,7 +1,7 @@
 //! What an image keeps of the image of the Flink project on which its Dockerfile bases it.
 
 use super::called_script::file_name;
-use super::plain_jars::PLAIN_JARS;
+use super::plain_jars::{PLAIN_JARS, is_directory_for_jars};
 use super::process::ImageMaker;
 use super::template::contains_any;
 use super::workload::image_maker;
@@ -129,9 +129,14 @@ impl<'a> DerivedImage<'a> {
         let mut for_lib = self
             .texts()
             .filter(|text| contains_any(text, &["flink/lib", " lib", "./lib"]));
+        // This jar is neither a plugin for S3, nor Hadoop's client.
+        let mut texts = self.texts().map(|text| {
+            text.replace("hadoop/hadoop-aws", "")
+                .replace("hadoop-aws", "")
+        });
         self.shows_changes()
             && !self.image.base.contains("hadoop")
-            && !self.mentions(&FILE_SYSTEM_WORDS)
+            && !texts.any(|text| contains_any(&text, &FILE_SYSTEM_WORDS))
             && for_lib.all(|text| adds_no_file_system(&text))
     }
 
@@ -146,6 +151,39 @@ impl<'a> DerivedImage<'a> {
         let mut others =
             others.map(|text| text.replace("/usr/local/lib", "").replace("/usr/lib", ""));
         self.shows_changes() && !others.any(|text| contains_any(&text, &JAR_WORDS))
+    }
+
+    /// True if no command and no copy can add a jar without naming it.
+    pub fn names_its_jars(self) -> bool {
+        const HIDING_WORDS: [&str; 7] = [
+            "--input-file",
+            "classpath",
+            "gradle",
+            "mvn ",
+            "read ",
+            "sbt ",
+            "xargs",
+        ];
+        const MOVING_PROGRAMS: [&str; 7] =
+            ["cp ", "curl ", "ln ", "mv ", "tar ", "unzip ", "wget "];
+
+        let enters_lib = self
+            .texts()
+            .any(|text| text.starts_with("cd ") && text.contains("lib"));
+        let adds_unnamed = |text: String| {
+            let mut paths = text
+                .split(' ')
+                .filter(|word| !contains_any(word, &["/usr/lib", "/usr/local/lib"]));
+            contains_any(&text, &MOVING_PROGRAMS)
+                && !text.starts_with("apt")
+                && !text.contains(".jar")
+                && (paths.any(is_directory_for_jars)
+                    || enters_lib && !contains_any(&text, &["cp ", "ln "]))
+        };
+        self.shows_changes()
+            && !self.image.base.contains("hadoop")
+            && !self.mentions(&HIDING_WORDS)
+            && !self.texts().any(adds_unnamed)
     }
 
     /// True if the image has no program `python`. The package `python3` of Debian and Ubuntu has none.

@@ -59,13 +59,40 @@ pub enum JobFault {
         /// The job with the same name in another package, or else the only job of the jar.
         likely_class: Option<String>,
     },
-    /// The job calls Kafka at `address`, and ends up in its own container.
+    /// The job calls Kafka at `address`, which does not work in a container.
     UnreachedKafka {
         job_file: String,
         address: String,
-        /// Where Kafka sends its clients.
-        advertised: String,
+        mistake: KafkaMistake,
         /// An address of the same Kafka that containers can use.
         working: Option<String>,
     },
+}
+
+/// Something that a job needs from a further jar.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum JobNeed {
+    /// The value of `'connector'`.
+    Connector(&'static str),
+    /// The value of `'format'`.
+    Format(&'static str),
+    /// The `'type'` of a catalog.
+    Catalog(&'static str),
+    PostgresDriver,
+    MysqlDriver,
+    /// The classes of Hadoop, for `Iceberg`, `ORC` or `Parquet`.
+    Hadoop(&'static str),
+    S3Plugin,
+}
+
+/// Why a container cannot use an address of Kafka.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum KafkaMistake {
+    /// Kafka sends its clients to `advertised`, which is on localhost.
+    ListenerForHost {
+        advertised: String,
+    },
+    Localhost,
+    UnknownHost,
+    ClosedPort,
 }

@@ -1,10 +1,13 @@
 //! The listeners of the Kafka brokers in a compose file.
 
+use super::job_fault::KafkaMistake;
 use crate::config::masters::is_loopback;
 use crate::config::yaml::document::{Part, documents};
 
 /// Each job is searched for each address, so further brokers and listeners do not count.
 const MOST_ENTRIES: usize = 10;
+
+const DEFAULT_PORT: u16 = 9092;
 
 /// `INTERNAL://kafka:29092`
 #[derive(Debug, Clone)]
@@ -18,6 +21,8 @@ struct KafkaListener {
 pub struct KafkaBroker {
     host_names: Vec<String>,
     bound: Vec<KafkaListener>,
+    /// False if `bound` only repeats `advertised`, as in the images of Confluent.
+    names_listeners: bool,
     advertised: Vec<KafkaListener>,
 }
 
@@ -48,22 +53,43 @@ impl KafkaBroker {
         Some(Self {
             host_names: names.chain([name]).map(str::to_owned).collect(),
             bound,
+            names_listeners: variable(service, "LISTENERS").is_some(),
             advertised,
         })
     }
 
-    /// The addresses at which the broker sends its clients to localhost, each with what it advertises there.
-    pub fn addresses_for_host(&self) -> impl Iterator<Item = (String, String)> {
-        let ports = self.bound.iter().filter_map(|bound| {
-            let advertised = self
-                .advertised
-                .iter()
-                .find(|other| other.name == bound.name)?;
-            is_loopback(&advertised.host).then_some((bound.port, advertised))
-        });
-        ports.flat_map(|(port, advertised)| {
-            let names = self.host_names.iter();
-            names.map(move |name| (format!("{name}:{port}"), advertised.address()))
+    /// False if a variable gives the broker a name.
+    pub fn shows_names(&self) -> bool {
+        self.host_names.iter().all(|name| !name.contains('$'))
+    }
+
+    pub fn has_name(&self, host: &str) -> bool {
+        self.host_names.iter().any(|name| name == host)
+    }
+
+    /// True if fctl knows no reason why another container could not use the broker at `host:port`.
+    pub fn works_at(&self, address: &str) -> bool {
+        let (host, port) = address.split_once(':').unwrap_or_default();
+        self.has_name(host)
+            && port
+                .parse()
+                .is_ok_and(|port| self.mistake_at(port).is_none())
+    }
+
+    /// Why another container cannot use the broker at this port.
+    pub fn mistake_at(&self, port: u16) -> Option<KafkaMistake> {
+        let Some(bound) = self.bound.iter().find(|bound| bound.port == port) else {
+            // Without `KAFKA_LISTENERS`, some images listen at the default port.
+            let is_closed = self.names_listeners || port != DEFAULT_PORT;
+            return is_closed.then_some(KafkaMistake::ClosedPort);
+        };
+
+        let advertised = self
+            .advertised
+            .iter()
+            .find(|other| other.name == bound.name)?;
+        is_loopback(&advertised.host).then(|| KafkaMistake::ListenerForHost {
+            advertised: advertised.address(),
         })
     }
 

@@ -1,12 +1,16 @@
-//! Jars that add no file system to Flink.
+//! What the path of a jar or of its directory shows.
 
 use super::called_script::file_name;
 use super::template::contains_any;
 
 /// Parts of the names of jars that contain no file system. Any other jar can bundle one.
-pub(super) const PLAIN_JARS: [&str; 10] = [
+pub(super) const PLAIN_JARS: [&str; 14] = [
     "avro",
+    "aws-java-sdk",
     "connector",
+    "hadoop-aws",
+    "iceberg-aws",
+    "iceberg-flink-runtime",
     "jackson",
     "jdbc",
     "json",
@@ -23,4 +27,21 @@ pub(super) fn is_plain_jar(path: &str) -> bool {
     name.ends_with(".jar")
         && contains_any(name, &PLAIN_JARS)
         && !contains_any(name, &["hadoop", "hive", "s3", "gcs", "oss"])
+}
+
+/// True if the name of a directory in a container suggests jars. People keep their jobs in `usrlib`.
+pub fn is_directory_for_jars(path: &str) -> bool {
+    const WORDS: [&str; 8] = [
+        "$",
+        "connector",
+        "dep",
+        "driver",
+        "hadoop",
+        "jar",
+        "lib",
+        "plugin",
+    ];
+
+    path.trim_end_matches('/') == "/opt/flink"
+        || !path.ends_with(".jar") && contains_any(&path.replace("usrlib", ""), &WORDS)
 }

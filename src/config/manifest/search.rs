@@ -131,8 +131,10 @@ fn add_chart_limits(values: Part<'_>, configs: &mut [EmbeddedConfig]) {
 
 /// True for the text of a broken document that seems to give Flink a configuration, or to start it.
 fn may_configure_flink(document: &str) -> bool {
-    let starts_flink =
-        || contains_any(document, &["image: flink", "apache/flink"]) && owner(document).is_some();
+    let starts_flink = || {
+        (contains_any(document, &["image: flink", "apache/flink"]) || may_build_flink(document))
+            && owner(document).is_some()
+    };
     is_about_flink(document) && (contains_any(document, &NAMES) || starts_flink())
 }
 

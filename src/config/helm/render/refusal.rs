@@ -24,6 +24,8 @@ pub enum RefusalCause {
     UndefinedTemplate(String),
     /// The name of a field or a variable has a hyphen, which Go does not allow.
     HyphenInName,
+    /// A hyphen at the start or end of an action has its blank on the wrong side, or none: `{{ end-}}`.
+    MisplacedHyphen,
 }
 
 impl ChartFiles<'_> {
@@ -44,8 +46,8 @@ impl ChartFiles<'_> {
                     .place_in_file(origin)
                     .is_some_and(|(file, _)| file == template.file)
             };
-            if let Some(place) = hyphen_in_name(template.text) {
-                let (file, cause) = (template.file, RefusalCause::HyphenInName);
+            if let Some((place, cause)) = refused_hyphen(template.text) {
+                let file = template.file;
                 return Some(ChartRefusal { file, place, cause });
             }
 
@@ -63,8 +65,8 @@ impl ChartFiles<'_> {
     }
 }
 
-/// The place of the first name such as `.Values.task-slots` or `$job-name` in the actions of a template.
-fn hyphen_in_name(template: &str) -> Option<Span> {
+/// The first hyphen in the actions of a template that Go refuses: `.Values.task-slots`, `$job-name`, `{{-if`.
+fn refused_hyphen(template: &str) -> Option<(Span, RefusalCause)> {
     let has_hyphen = |word: &&str| {
         let name = word.split_once('-').map_or("", |(name, _)| name);
         name.starts_with(['.', '$']) && name.ends_with(|c: char| c.is_ascii_alphabetic())
@@ -72,7 +74,9 @@ fn hyphen_in_name(template: &str) -> Option<Span> {
 
     let mut rest = template;
     while let Some((_, after)) = rest.split_once("{{") {
-        let is_comment = after.trim_start_matches(['-', ' ']).starts_with("/*");
+        let is_comment = after
+            .trim_start_matches(['-', ' ', '\t', '\r', '\n'])
+            .starts_with("/*");
         let (action, following) = after.split_once(if is_comment { "*/" } else { "}}" })?;
         // With these, `}}` or a hyphen can be a part of a text.
         let has_unclear_text =
@@ -83,13 +87,47 @@ fn hyphen_in_name(template: &str) -> Option<Span> {
 
         let outside_texts = action.split('"').step_by(2).filter(|_| !is_comment);
         let mut words = outside_texts.flat_map(|code| code.split([' ', '\n', '(', ')', '|']));
+        let action_start = template.len() - after.len();
         if let Some(name) = words.find(has_hyphen) {
-            let start = template.len() - after.len() + action.find(name)?;
-            return Some(Span::new(start, start + name.len()));
+            let start = action_start + action.find(name)?;
+            return Some((
+                Span::new(start, start + name.len()),
+                RefusalCause::HyphenInName,
+            ));
+        }
+
+        let offset = if is_comment && !action.starts_with("-/*") {
+            following
+                .starts_with("-}}")
+                .then_some(action.len() + "*/".len())
+        } else {
+            misplaced_hyphen(action)
+        };
+        if let Some(start) = offset.map(|offset| action_start + offset) {
+            return Some((Span::new(start, start + 1), RefusalCause::MisplacedHyphen));
         }
         rest = following;
     }
     None
+}
+
+/// The offset of a hyphen that begins or ends an action, and is not written as `{{- ` or ` -}}`.
+fn misplaced_hyphen(action: &str) -> Option<usize> {
+    let is_blank = |c: char| c.is_ascii_whitespace();
+
+    if let Some(rest) = action.trim_ascii_start().strip_prefix('-') {
+        let is_number = rest
+            .trim_start_matches('.')
+            .starts_with(|c: char| c.is_ascii_digit());
+        let trims = action.starts_with('-') && rest.starts_with(is_blank);
+        if !is_number && !trims {
+            return action.find('-');
+        }
+    }
+
+    let rest = action.trim_ascii_end().strip_suffix('-')?;
+    let trims = action.ends_with('-') && rest.ends_with(is_blank);
+    (!trims).then_some(rest.len())
 }
 
 fn undefined_template(interpreter: &mut Interpreter) -> Option<(Span, RefusalCause)> {

@@ -158,11 +158,8 @@ impl<'a> Parser<'a> {
         let mut tokens = Vec::new();
 
         let after = loop {
-            // Without a blank, Go takes the hyphen for a part of the name. CF021 reports that.
-            let follows_name = tokens
-                .last()
-                .is_some_and(|token: &&str| token.starts_with(['.', '$']));
-            if follows_name && rest.starts_with("-}}") {
+            // Go needs a blank in front of this hyphen. CF021 reports that.
+            if rest.starts_with("-}}") {
                 return None;
             }
             rest = rest.trim_ascii_start();

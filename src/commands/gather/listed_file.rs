@@ -1,0 +1,19 @@
+//! Decides whether a compose file without options appears in a report.
+
+use super::containers::services_of;
+use crate::io::ConfigFile;
+
+/// True if a search lists a compose file without options and faults: it starts Flink, and has no
+/// configuration file that stands for it in the report.
+pub(super) fn is_listed(file: &ConfigFile) -> bool {
+    let path = file.file.as_deref().filter(|_| file.by_walk);
+    let Some(path) = path.and_then(|path| file.bounds.real_path(path)) else {
+        return false;
+    };
+
+    let services = services_of(&path, &file.bounds);
+    services.iter().any(|service| service.role.is_some())
+        && services
+            .iter()
+            .all(|service| service.config_files.is_empty() && service.misplaced_files.is_empty())
+}

@@ -1,0 +1,168 @@
+//! What jobs need, compared with the jars that a Dockerfile names.
+
+use crate::given_files::{problems, repository, validate};
+use crate::hidden_faults::in_compose;
+use expect_test::expect;
+
+const COMPOSE: &str = "\
+services:
+  jobmanager: {build: ., command: jobmanager, environment: [JOB_MANAGER_RPC_ADDRESS=jobmanager]}
+  taskmanager: {build: ., command: taskmanager, environment: [JOB_MANAGER_RPC_ADDRESS=jobmanager]}
+";
+const PARQUET: &str = "'connector' = 'filesystem', 'path' = 's3://wren', 'format' = 'parquet'";
+const AVRO: &str = "'connector' = 'kafka', 'value.format' = 'avro'";
+
+/// Each image has the connector for Kafka.
+fn dockerfile(lines: &str) -> String {
+    format!(
+        "FROM flink:1.20.1\nCOPY *.sql *.py /jobs/\n{}{lines}\n",
+        download("flink-sql-connector-kafka-3.4.0-1.20")
+    )
+}
+
+fn download(jar: &str) -> String {
+    format!("RUN wget -P /opt/flink/lib https://repo.example/{jar}.jar\n")
+}
+
+/// The message and the help. Empty without a finding.
+fn finding(options: &str, lines: &str) -> String {
+    let sql = format!("CREATE TABLE birds (id INT) WITH (\n  {options}\n);");
+    let files = [
+        (".git/HEAD", ""),
+        ("compose.yaml", COMPOSE),
+        ("Dockerfile", &dockerfile(lines)),
+        ("wren.sql", &sql),
+    ];
+    let report = validate(
+        repository(&files).path(),
+        &["--recursive", "--select=MA025", "."],
+    )
+    .json();
+    let texts = ["message", "help"]
+        .into_iter()
+        .filter_map(|field| report["diagnostics"][0][field].as_str());
+    texts.flat_map(|text| [text, "\n"]).collect()
+}
+
+#[test]
+fn the_help_names_all_that_is_missing() {
+    let findings = [
+        finding(AVRO, ""),
+        finding(PARQUET, ""),
+        finding(
+            "'type' = 'iceberg'",
+            &download("iceberg-flink-runtime-1.20-1.10.0"),
+        ),
+        finding(
+            "'connector' = 'jdbc', 'url' = 'jdbc:postgresql://db/a'",
+            &download("flink-connector-jdbc-3.3.0-1.20"),
+        ),
+    ];
+    expect![[r#"
+        wren.sql uses the format avro, which this image does not have: Flink refuses the job
+        in each container of Flink, add to /opt/flink/lib: flink-sql-avro
+        wren.sql uses the format parquet, which this image does not have: Flink refuses the job
+        in each container of Flink, add to /opt/flink/lib: flink-shaded-hadoop-2-uber, flink-sql-parquet; set ENABLE_BUILT_IN_PLUGINS to flink-s3-fs-hadoop-VERSION.jar, with the exact version of the image
+        wren.sql uses Iceberg and so needs Hadoop, which this image does not have: the job fails
+        in each container of Flink, add to /opt/flink/lib: flink-shaded-hadoop-2-uber; for Hive or S3, Iceberg needs their libraries, too
+        wren.sql needs the driver of PostgreSQL, which this image does not have: the job fails
+        in each container of Flink, add to /opt/flink/lib: postgresql
+    "#]].assert_eq(&findings.concat());
+}
+
+#[test]
+fn a_jar_that_fctl_does_not_know_can_have_anything() {
+    for lines in [
+        &download("flink-sql-avro-1.20.1"),
+        &download("wren-all"),
+        &download("flink-sql-${FORMAT}"),
+        "COPY jars /opt/flink/lib/",
+        "COPY jars/*.jar /opt/flink/lib/",
+        "ADD more.tgz /opt/flink/lib/",
+        "RUN wget -i list -P lib",
+        "RUN cd lib && wget $URL",
+        "CMD sql-client.sh -l /jobs/more",
+        "RUN mvn package",
+        "RUN ./more.sh",
+    ] {
+        assert_eq!(finding(AVRO, lines), "", "{lines}");
+    }
+    assert_ne!(finding(AVRO, "RUN chmod 644 lib/*.jar"), "");
+}
+
+#[test]
+fn a_plugin_hides_its_hadoop() {
+    let with_s3_in = |directory: &str| {
+        let copy = format!("RUN cp opt/flink-s3-fs-hadoop-1.20.1.jar {directory}");
+        finding(PARQUET, &(download("flink-sql-parquet-1.20.1") + &copy))
+    };
+    assert!(with_s3_in("plugins/s3/").contains("needs Hadoop"));
+    assert_eq!(with_s3_in("lib/"), "");
+}
+
+#[test]
+fn a_program_can_have_a_mode_without_flink() {
+    const JOB: &str = "def run():\n    from pyflink import datastream\n    KafkaSource.builder()\n";
+    let count = |job: &str| {
+        let files = [
+            ("Dockerfile", "FROM flink:1.20.1\nCOPY wren.py /jobs/\n"),
+            ("wren.py", job),
+        ];
+        in_compose("MA025", COMPOSE, &files).len()
+    };
+    assert_eq!(count(JOB), 1);
+    assert_eq!(count(&format!("{JOB}consumer = KafkaConsumer()\n")), 0);
+}
+
+#[test]
+fn the_libraries_of_aws_are_no_plugin_for_s3() {
+    let compose = COMPOSE.replace(
+        "=jobmanager]",
+        "=jobmanager, 'FLINK_PROPERTIES=state.checkpoints.dir: s3a://wren/a']",
+    );
+    let lines = [
+        "hadoop/hadoop-aws/hadoop-aws-3.3.4",
+        "aws-java-sdk-bundle-1.12.540",
+    ]
+    .map(download)
+    .concat();
+    assert_eq!(
+        in_compose("XF004", &compose, &[("Dockerfile", &dockerfile(&lines))]),
+        ["warning"]
+    );
+}
+
+#[test]
+fn a_search_lists_a_cluster_without_options() {
+    for compose in [COMPOSE, &COMPOSE.replace("build: .", "image: flink")] {
+        let directory = repository(&[("compose.yaml", compose), ("Dockerfile", &dockerfile(""))]);
+        let run = validate(directory.path(), &["--recursive", "."]);
+        assert!(problems(&run).is_empty());
+        assert_eq!(run.json()["data"][0]["file"], "./compose.yaml");
+    }
+}
+
+#[test]
+fn a_file_with_variables_can_enable_the_plugin() {
+    let sql = format!(
+        "CREATE TABLE a (id INT) WITH ({});",
+        PARQUET.replace("parquet", "csv")
+    );
+    let count = |variables| {
+        in_compose(
+            "MA025",
+            COMPOSE,
+            &[
+                ("Dockerfile", &dockerfile("")),
+                ("wren.sql", &sql),
+                ("flink.env", variables),
+            ],
+        )
+        .len()
+    };
+    assert_eq!(count(""), 1);
+    assert_eq!(
+        count("ENABLE_BUILT_IN_PLUGINS=flink-s3-fs-presto-1.20.1.jar"),
+        0
+    );
+}

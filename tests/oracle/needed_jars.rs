@@ -1,0 +1,116 @@
+//! Formats, catalogs and libraries (MA025). fctl reports exactly the jobs that fail for a missing jar.
+
+use crate::ask;
+use crate::images::help_of;
+use crate::jars::{class_path, class_path_of};
+
+const HADOOP: &str = "flink-shaded-hadoop-2-uber-2.8.3-10.0";
+const MYSQL: &str = "'connector'='jdbc', 'table-name'='a', 'url'='jdbc:mysql://127.0.0.1:1/a'";
+const ICEBERG: &str = "'type'='iceberg', 'catalog-type'='hadoop', 'warehouse'='file://DIR'";
+
+fn files_with(format: &str) -> String {
+    format!("'connector'='filesystem', 'path'='DIR', 'format'='{format}'")
+}
+
+fn is_reported(release: &str, jars: &[&str], options: &str) -> bool {
+    const SERVICES: &str = "services:\n  jobmanager:\n    build: .\n    command: jobmanager\n    \
+        environment:\n      FLINK_PROPERTIES: 'jobmanager.rpc.address: jobmanager'\n";
+
+    let downloads = jars
+        .iter()
+        .flat_map(|jar| ["RUN wget -P lib https://repo.example/", jar, ".jar\n"]);
+    let files = [
+        ("compose.yaml", SERVICES.to_owned()),
+        (".git", String::new()),
+        (
+            "Dockerfile",
+            format!(
+                "FROM flink:{release}\nCOPY job.sql /jobs/\n{}",
+                downloads.collect::<String>()
+            ),
+        ),
+        (
+            "job.sql",
+            format!("CREATE TABLE t (a INT) WITH ({options});"),
+        ),
+    ];
+    help_of("MA025", &files, &[]).is_some()
+}
+
+/// Each case has the options of a table or a catalog, and the expected answer of `Writes`.
+fn compare(release: &str, jars: &[&str], cases: &[(&str, &str)]) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let with_directory =
+        |options: &str| options.replace("DIR", &directory.path().to_string_lossy());
+    let lines: Vec<String> = cases
+        .iter()
+        .map(|(options, _)| with_directory(options))
+        .collect();
+
+    let mut paths = vec![class_path(release), class_path(&format!("{release}/more"))];
+    paths.extend(jars.iter().map(|jar| class_path_of("jar", jar)));
+    let answers = ask::lines_with("Writes", &paths.join(":"), &lines);
+
+    for ((options, expected), answer) in cases.iter().zip(answers) {
+        let case = format!("Flink {release} with {jars:?}: {options}");
+        assert_eq!(answer, *expected, "{case}");
+        assert_eq!(
+            is_reported(release, jars, options),
+            answer.starts_with("No"),
+            "{case}"
+        );
+    }
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn flink_lacks_the_formats_and_catalogs() {
+    let cases = [
+        (ICEBERG, "NoFactory"),
+        ("'type'='paimon', 'warehouse'='file://DIR'", "NoFactory"),
+        (&files_with("avro"), "NoFactory"),
+        (&files_with("avro-confluent"), "NoFactory"),
+        (&files_with("orc"), "NoFactory"),
+        (&files_with("parquet"), "NoFactory"),
+        (
+            &files_with("csv").replace("DIR", "s3a://wren/a"),
+            "NoPlugin",
+        ),
+    ];
+    // On Java 17, Flink 1.17 fails before it opens a path.
+    compare("1.17.2", &[], &cases[..cases.len() - 1]);
+    compare("2.3.0", &[], &cases);
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn iceberg_and_parquet_need_hadoop() {
+    let jars = [
+        "iceberg-flink-runtime-2.1-1.11.0",
+        "flink-sql-parquet-2.3.0",
+        HADOOP,
+    ];
+    for (jars, answer) in [(&jars[..2], "NoHadoop"), (&jars[..], "written")] {
+        compare(
+            "2.3.0",
+            jars,
+            &[(ICEBERG, answer), (&files_with("parquet"), answer)],
+        );
+    }
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn jdbc_needs_the_driver_of_its_database() {
+    compare(
+        "1.20.5",
+        &[
+            "flink-connector-jdbc-3.3.0-1.20",
+            "mysql-connector-java-8.0.27",
+        ],
+        &[
+            (MYSQL, "ConnectException"),
+            (&MYSQL.replace("mysql", "postgresql"), "NoDriver"),
+        ],
+    );
+}
