@@ -82,51 +82,6 @@ pub fn without_comments(text: &str) -> String {
     code
 }
 
-/// The fixed addresses of Kafka in the code, such as `kafka:9092`. The list is empty if they can be the
-/// defaults of a setting.
-pub fn kafka_addresses(code: &str) -> Vec<&str> {
-    const SETTING_TEXTS: [&str; 15] = [
-        ".load(",
-        "@click.",
-        "BaseSettings",
-        "DEFAULT",
-        "OrDefault",
-        "OrElse",
-        "ParameterTool",
-        "argparse",
-        "args[",
-        "argv",
-        "environ.",
-        "environ[",
-        "getProperty",
-        "getenv",
-        "typer.",
-    ];
-
-    if contains_any(code, &SETTING_TEXTS) {
-        return Vec::new();
-    }
-    let is_setting = |line: &&str| {
-        let line = line.to_lowercase();
-        let names_server = line.contains("kafka") && contains_any(&line, &["_host", "server"]);
-        (names_server || contains_any(&line, &["bootstrap", "broker"])) && !reads_setting(&line)
-    };
-    let texts = code
-        .lines()
-        .filter(is_setting)
-        .flat_map(|line| line.split(['"', '\'']));
-    let addresses = texts.map(|text| text.trim_start_matches("PLAINTEXT://"));
-    addresses.filter(|text| text.contains(':')).collect()
-}
-
-/// True for `config.get(...)` and `env("brokers", "localhost:9092")`, but not for a line that sets Kafka's own property.
-fn reads_setting(line: &str) -> bool {
-    let parts: Vec<&str> = line.split(['"', '\'']).take(3).collect();
-    let has_name = matches!(parts[..], [call, name, comma]
-        if call.ends_with('(') && comma.trim() == "," && !contains_any(name, &[":", "bootstrap.servers"]));
-    has_name || line.contains(".get")
-}
-
 /// True if a job reads from Kafka or a CDC table without end, and writes to files.
 pub fn streams_into_files(code: &str) -> bool {
     let calls = compact(code);

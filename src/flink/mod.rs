@@ -12,6 +12,7 @@ pub mod ha;
 pub mod image_release;
 pub mod java;
 pub mod job_build;
+pub mod job_kafka;
 pub mod job_slots;
 pub mod job_source;
 pub mod kubernetes_relative;

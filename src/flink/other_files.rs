@@ -152,7 +152,9 @@ impl OtherFile {
             Self::KubernetesObject => {
                 "name an object with spec.flinkConfiguration, flink-conf.yaml, config.yaml or FLINK_PROPERTIES"
             }
-            Self::Compose => "name a compose file whose Flink services set FLINK_PROPERTIES",
+            Self::Compose => {
+                "check its services together with the files that they mount: fctl validate --recursive DIRECTORY"
+            }
             Self::ChartValues => {
                 "check what the chart renders: helm template CHART | fctl validate -"
             }

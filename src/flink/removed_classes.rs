@@ -16,8 +16,35 @@ pub const REMOVED_CLASSES: [&str; 11] = [
     "org.apache.flink.streaming.api.windowing.time.Time",
 ];
 
-/// The first of these classes that a file of Java, Kotlin or Scala imports and uses.
-pub fn first_used(code: &str) -> Option<&'static str> {
+/// What a job uses that Flink 2 does not have.
+#[derive(Debug, Clone, Copy)]
+pub enum OldApi {
+    Class(&'static str),
+    /// Its parameter has another class in Flink 2, so a job that is compiled for Flink 1 cannot
+    /// call it.
+    Method(&'static str),
+}
+
+impl OldApi {
+    /// "removed `Time`"
+    pub fn change_text(self) -> String {
+        match self {
+            Self::Class(class) => {
+                format!("removed `{}`", class.rsplit('.').next().unwrap_or(class))
+            }
+            Self::Method(method) => format!("changed `{method}`"),
+        }
+    }
+}
+
+pub fn first_use(code: &str) -> Option<OldApi> {
+    first_class(code)
+        .map(OldApi::Class)
+        .or_else(|| first_method(code).map(OldApi::Method))
+}
+
+/// The first of the removed classes that a file of Java, Kotlin or Scala imports and uses.
+fn first_class(code: &str) -> Option<&'static str> {
     let is_import = |line: &&str| line.starts_with("import ");
     let is_imported = |class: &str| {
         let mut imports = code.lines().filter(is_import);
@@ -36,4 +63,33 @@ pub fn first_used(code: &str) -> Option<&'static str> {
         .into_iter()
         .filter(|class| code.contains(class));
     named.find(|class| is_imported(class) && is_used(class))
+}
+
+/// Methods of the API for streams, each with the class of its parameter in Flink 1.
+pub const CHANGED_METHODS: [(&str, &str); 2] = [
+    (
+        "addSink",
+        "org.apache.flink.streaming.api.functions.sink.SinkFunction",
+    ),
+    (
+        "addSource",
+        "org.apache.flink.streaming.api.functions.source.SourceFunction",
+    ),
+];
+
+fn first_method(code: &str) -> Option<&'static str> {
+    if !code.contains("import org.apache.flink.streaming.api.") {
+        return None;
+    }
+
+    let is_called = |method: &str| {
+        let call = format!(".{method}(");
+        code.lines()
+            .filter_map(|line| line.split("//").next())
+            .any(|part| part.contains(&call))
+    };
+    CHANGED_METHODS
+        .into_iter()
+        .find(|(method, _)| is_called(method))
+        .map(|(method, _)| method)
 }

@@ -104,7 +104,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let help = if is_for_test {
             "fine for a local test; for any other server, choose another password, and keep it out of this file"
         } else {
-            advice(subject, &entry.key)
+            &format!(
+                "{}; change the value if others could read it",
+                advice(subject, &entry.key)
+            )
         };
 
         let message = format!("the value of `{}` {what} in clear text", entry.key);

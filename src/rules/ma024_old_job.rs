@@ -1,7 +1,7 @@
-//! MA024: the image has no version, and the jobs of the repository need Flink 1.
+//! MA024: the image has Flink 2, and the jobs of the repository need Flink 1.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::FaultKind;
+use crate::config::manifest::{FaultKind, ImageVersion};
 use crate::flink::java;
 use crate::flink::version::NamedVersion;
 use crate::report::Severity;
@@ -10,20 +10,21 @@ pub(super) static RULE: Rule = Rule {
     id: "MA024",
     name: "old-job",
     severity: Severity::Warning,
-    summary: "An image without a version is Flink 2 by now, and a job of the repository uses a class that only Flink 1 has",
+    summary: "The image has Flink 2, and a job of the repository uses a class that only Flink 1 has",
     explain: "\
 ## What it checks
-JobManagers with the image `flink` or `flink:latest`, also as the base of a Dockerfile that a compose file builds. fctl
-reads the jobs in the same Git repository, and looks for classes that Flink 2 has removed: `DataSet`, `SourceFunction`,
-`SinkFunction`, `Time`, `RestartStrategies` and their relatives.
+JobManagers with `flink`, `flink:latest` or another image of Flink 2, also as the base of a Dockerfile that a compose file builds.
+fctl reads the jobs in the same Git repository, and looks for classes that Flink 2 has removed: `DataSet`, `SourceFunction`,
+`SinkFunction`, `Time`, `RestartStrategies` and their relatives. A job that is built for Flink 1 also needs them for `addSource`
+and `addSink`. If the image names a version, only the jobs in the project of the manifest count.
 
-The rule is silent if the repository also names an image of Flink 1 or builds a job for Flink 2, and if kustomize or another
+The rule is silent if the repository also uses an image of Flink 1 or builds a job for Flink 2, and if kustomize or another
 compose file can replace the image. A job that its Dockerfile starts with `java -jar` does not count.
 CF013 checks a container that mounts a configuration.
 
 ## Why it matters
-The cluster starts, but the job fails when it is submitted. A host that pulled the image before Flink 2 still runs the job,
-so the fault shows only on a new host.
+The cluster starts, but the job fails when it is submitted. A host that pulled `latest` before Flink 2 still runs the job,
+so the fault can first show on a new host.
 
 ## Example
 ```yaml
@@ -49,7 +50,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let FaultKind::OldJob {
             image,
             job_file,
-            class,
+            change,
             job_version,
             job_java,
         } = &fault.kind
@@ -57,17 +58,18 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
 
-        let name = class.rsplit('.').next().unwrap_or(class);
-        let message = format!(
-            "`{image}` is Flink 2 by now, which has removed `{name}`: the job that uses it in {job_file} fails"
-        );
+        let is_latest = ImageVersion::of(image).is_none_or(|image| image.is_latest());
+        let (version, other_way) = if is_latest {
+            (" is Flink 2 by now, which", "")
+        } else {
+            ("", "; or port the job to Flink 2")
+        };
+        let message =
+            format!("`{image}`{version} has {change}: the job that uses it in {job_file} fails");
+        let help = help_text(subject, job_version.as_deref().unwrap_or("1.20"), *job_java);
         findings
             .at(Severity::Warning, fault.place, message)
-            .help(help_text(
-                subject,
-                job_version.as_deref().unwrap_or("1.20"),
-                *job_java,
-            ));
+            .help(help + other_way);
     }
 }
 

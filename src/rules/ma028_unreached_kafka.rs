@@ -11,17 +11,21 @@ pub(super) static RULE: Rule = Rule {
     summary: "A job in a container has an address of Kafka that does not work there: it cannot read or write its topics",
     explain: "\
 ## What it checks
-The fixed addresses of Kafka in the jobs around a compose file. The rule reports the first job that calls one of these:
+The addresses of Kafka in the jobs around a compose file. The rule reports the first job that calls one of these:
 
 - a broker of the file, at a port for which `KAFKA_ADVERTISED_LISTENERS` names `localhost`, or at which it does not listen;
+- a broker that has no network in common with the TaskManager;
 - a name that no service has;
 - `localhost`, if a command submits this job in a container. Other jobs can be meant for the developer's machine.
 
 The last two count only at ports that people give to Kafka: 9091 to 9099, 19092, 29092 and the like. The help names other jobs with
 the same address.
 
-The rule is silent for a job that reads variables or arguments, and if Flink uses the network of the host or of another
-container.
+A list counts if all of its addresses have the same fault. If the job reads a variable such as `KAFKA_BROKERS`, fctl takes its value
+from the services of Flink, or else the default in the job. `${NAME:-default}` in the compose file gets its value from `.env`, or the default.
+
+The rule is silent if an argument, a script or another service can give the job another address, and if Flink uses the network of the
+host or of another container.
 
 ## Why it matters
 In a container, `localhost` is the container itself. A client uses the address in the job only for its first request, and
@@ -49,6 +53,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let FaultKind::Job(JobFault::UnreachedKafka {
             job_file,
             address,
+            variable,
             mistake,
             working,
             other_files,
@@ -64,17 +69,40 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             KafkaMistake::Localhost => "which is the container itself",
             KafkaMistake::UnknownHost => "but no service has this name",
             KafkaMistake::ClosedPort => "where Kafka has no listener",
+            KafkaMistake::OtherNetwork { .. } => "which is in another network",
         };
         let message = format!(
             "{job_file} calls {address}, {reason}: from this container, the job cannot use its topics"
         );
-        let help = match working {
-            Some(address) => format!("write {address} in the job"),
-            None => "let Kafka advertise a host name that the containers reach, and write that address in the job".to_owned(),
-        };
+        let help = help_text(mistake, working.as_deref(), variable.as_deref());
         findings
             .at(Severity::Warning, fault.place, message)
             .help(help + &other_files_text(other_files));
+    }
+}
+
+/// "write kafka:29092 in the job"
+fn help_text(mistake: &KafkaMistake, working: Option<&str>, variable: Option<&str>) -> String {
+    if let KafkaMistake::OtherNetwork { network } = mistake {
+        return if network == "default" {
+            "add `default` to `networks` of each service of Flink".to_owned()
+        } else {
+            format!(
+                "add `{network}` to `networks` of each service of Flink; a new list needs `default`, too"
+            )
+        };
+    }
+
+    let address = working.unwrap_or("that address");
+    let change = match variable {
+        Some(name) => {
+            format!("set {name} to {address} in `environment` of the service that submits the job")
+        }
+        None => format!("write {address} in the job"),
+    };
+    match working {
+        Some(_) => change,
+        None => format!("let Kafka advertise a host name that the containers reach, and {change}"),
     }
 }
 

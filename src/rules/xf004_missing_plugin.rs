@@ -105,8 +105,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             )
         } else {
             format!(
-                "set the variable ENABLE_BUILT_IN_PLUGINS of the containers to {}-VERSION.jar, with the exact version of the image",
-                plugins[0]
+                "set the variable ENABLE_BUILT_IN_PLUGINS of the containers to {}-VERSION.jar, with the exact version of the image{}",
+                plugins[0],
+                start_script_text(subject)
             )
         };
         // The default configuration of the operator can set the variable for all FlinkDeployments.
@@ -165,4 +166,13 @@ fn has_jar(jars: &[String], scheme: &str, plugins: &[&str]) -> bool {
     let native = scheme.starts_with("s3").then_some("flink-s3-fs-native");
     let mut names = plugins.iter().copied().chain(native);
     names.any(|name| jars.iter().any(|jar| jar.starts_with(name)))
+}
+
+/// "; only the image's start script ...", for pods that call one of Flink's scripts.
+fn start_script_text(subject: &Subject<'_>) -> &'static str {
+    if subject.target.object.is_some() && subject.source.text.contains("start-foreground") {
+        "; only the image's start script reads it, so replace `command` by `args` such as `jobmanager`, without `start-foreground`"
+    } else {
+        ""
+    }
 }

@@ -18,12 +18,13 @@ the address must not be nearly the name of the JobManager's service, and both pr
 different addresses are only a warning if the containers mount a configuration file or build their image.
 
 An image that the compose file builds `FROM flink` counts, too, if its Dockerfile changes neither the entry point nor the
-configuration, and runs no script.
+configuration, and runs no script except one that only downloads files.
 
 In a compose file with one JobManager, the address must be the name of a service, a container or an alias, and the TaskManagers
 must have a network in common with the JobManager. The address can also be in a mounted file that the start script cannot change.
-The rule is silent about both if a network is external, or if the file
-is merged with another one. A TaskManager with `network_mode: host` cannot resolve the name of a service. That is a warning,
+The rule is silent about both if a network is external, or if the file is merged with another one. With `env_file` or a copied
+configuration, it reports an unknown name only if the JobManager has that address, too.
+A TaskManager with `network_mode: host` cannot resolve the name of a service. That is a warning,
 because the host can know the name.
 
 A ConfigMap that a TaskManager mounts must have the address itself: the start script cannot write into it.
@@ -95,7 +96,7 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 format!("no service is called {name}: the TaskManager never registers"),
                 format!("write {meant}"),
             ),
-            FaultKind::UnknownHost { name, service } => (
+            FaultKind::UnknownHost { name, service, .. } => (
                 format!("no service is called {name}: the TaskManager never registers"),
                 format!("write {service}, for the JobManager and for the TaskManagers"),
             ),

@@ -130,7 +130,7 @@ fn pyflink_needs_the_version_of_the_image() {
 #[test]
 fn a_job_of_the_operator_reads_its_secret_from_a_variable() {
     let object = "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nmetadata: {name: wren}\nspec:\n  flinkConfiguration: {kafka.client.secret: q7Lx2Vb9Tn4Rc8Wd1Zk5}\n";
-    expect!["let the job read it from a variable, which `podTemplate` can set from a Secret"]
+    expect!["let the job read it from a variable, which `podTemplate` can set from a Secret; change the value if others could read it"]
         .assert_eq(&help("KY006", &[("wren.yaml", object)]));
 }
 

@@ -73,6 +73,7 @@ fn a_job_needs_the_listener_for_containers() {
 
     for code in [
         WRONG,
+        "BROKERS = os.getenv('BROKERS', 'broker:9092')",
         "BROKERS = \"PLAINTEXT://broker:9092\"",
         "options = {'bootstrap.servers': 'broker:9092'}",
     ] {
@@ -82,7 +83,6 @@ fn a_job_needs_the_listener_for_containers() {
         "BROKERS = 'broker:29092'",
         "BROKERS = setting('BROKERS', 'broker:9092')",
         "@click.option('--brokers', default='broker:9092')",
-        "BROKERS = os.getenv('BROKERS', 'broker:9092')",
         "BROKERS = 'broker:29092' if in_docker else 'broker:9092'",
         "BROKERS = os.environ['BROKERS'] or 'broker:9092'",
         "BROKERS = others  # was 'broker:9092'",

@@ -28,19 +28,21 @@ fn a_template_can_have_the_key_of_a_config_map() {
             "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: flink-birds\ndata:\n  {data}\n"
         )
     };
-    let check = |data| {
+    let check = |name, data| {
         help(
             "KY013",
             &[
                 ("pod.yaml", &pod),
                 ("local.yaml", &config_map("lark: a")),
-                ("site.yaml", &config_map(data)),
+                ("site.yaml", &config_map(data).replace("flink-birds", name)),
             ],
         )
     };
 
-    assert_ne!(check("lark: b"), "");
-    assert_eq!(check("wren: |\n    host: \"{{$name}}\""), "");
+    assert_ne!(check("flink-birds", "lark: b"), "");
+    let template = "wren: |\n    host: \"{{$name}}\"";
+    assert_ne!(check("flink-birds-old", template), "");
+    assert_eq!(check("flink-birds", template), "");
 }
 
 #[test]

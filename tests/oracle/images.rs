@@ -4,7 +4,7 @@
 use crate::jars::{class_path, class_path_of};
 use crate::{ask, minor, scratch};
 use fctl::flink::autoscaler::split_unknown;
-use fctl::flink::removed_classes::REMOVED_CLASSES;
+use fctl::flink::removed_classes::{CHANGED_METHODS, REMOVED_CLASSES};
 use serde_json::Value;
 use std::process::Command;
 
@@ -131,6 +131,25 @@ fn only_flink_1_has_the_removed_classes() {
         for class in REMOVED_CLASSES {
             let is_there = listing.contains(&format!("{}.class", class.replace('.', "/")));
             assert_eq!(is_there, release.starts_with("1."), "{release}: {class}");
+        }
+
+        let owners = [
+            "datastream.DataStream",
+            "environment.StreamExecutionEnvironment",
+        ]
+        .map(|name| format!("org.apache.flink.streaming.api.{name}"));
+        let methods = Command::new("javap")
+            .args(["-cp", &jar])
+            .args(owners)
+            .output();
+        let methods = String::from_utf8(methods.expect("javap runs").stdout).expect("UTF-8");
+        for (method, class) in CHANGED_METHODS {
+            assert!(methods.contains(method), "{release}: {method}");
+            assert_eq!(
+                methods.contains(&format!("{method}({class}<")),
+                release.starts_with("1."),
+                "{release}: {method}"
+            );
         }
     }
 }

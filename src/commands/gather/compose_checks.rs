@@ -458,6 +458,15 @@ fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultKind) -> boo
     };
     let derived = container.built_image.as_ref().and_then(DerivedImage::of);
     match fault {
+        FaultKind::UnknownHost {
+            is_address_of_both: true,
+            ..
+        } => {
+            // A copied file belongs to root.
+            let can_write = container.config_files.is_empty()
+                || container.user.starts_as_root(container.image.as_ref());
+            return can_write && derived.is_some_and(DerivedImage::applies_variables);
+        }
         FaultKind::NoAddress { .. }
         | FaultKind::ClientWithoutAddress { .. }
         | FaultKind::NamelessJobManager { .. }
@@ -501,8 +510,10 @@ fn is_kept_by_dockerfile(container: &DescribedContainer, fault: &FaultKind) -> b
     let has_own_script = others.contains("ENTRYPOINT")
         || others.len() < dockerfile.len() && others.contains("docker-entrypoint");
     let is_solved_in_image = match fault {
+        // The metaspace is only a part of the process.
         FaultKind::SmallLimit { .. } => {
-            !container.config_files.is_empty() || dockerfile.contains(".size")
+            !container.config_files.is_empty()
+                || dockerfile.replace("metaspace.size", "").contains(".size")
         }
         FaultKind::UnwritableDirectory { .. } | FaultKind::NeedsRoot { .. }
             if container.user.may_stay_root(image) =>

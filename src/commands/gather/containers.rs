@@ -5,13 +5,14 @@ use super::built_service::{self, image_version};
 use super::copy_source::{expanded, path_in_context};
 use super::copy_target::{CONFIG_DIRECTORIES, path_in_image};
 use super::directory_names::{DirectoryNames, is_resource};
+use super::download_script::insert_download_scripts;
 use super::project_files::root_above;
 pub(super) use super::small_file::read_text;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage, GivenFile};
 use crate::config::manifest::{
     ComposeBuild, ComposeService, ComposeVariables, ContainerUser, FlinkProcess, ImageMaker,
-    ImageVariables, ImageVersion, Role, read_services,
+    ImageVariables, ImageVersion, Role, contains_any, read_services,
 };
 use crate::flink::Version;
 use crate::io::Bounds;
@@ -284,7 +285,7 @@ fn service_containers(
         let path = directory.join(name);
         // Stateful Functions need only the variable `ROLE`, and a built image only its command.
         let may_start_flink = |text: &str| {
-            is_about_flink(text) || text.contains("ROLE") || text.contains("taskmanager")
+            is_about_flink(text) || contains_any(text, &["JOB_MANAGER_", "ROLE", "taskmanager"])
         };
         let text =
             read_text(&path).filter(|text| text.contains("services") && may_start_flink(text));
@@ -332,11 +333,10 @@ fn service_container(
     bounds: &Bounds,
 ) -> DescribedContainer {
     let directory = path.parent().unwrap_or(Path::new("/"));
-    let built = service.build.as_ref().and_then(|build| {
-        let (dockerfile, image) = read_build(directory, build, bounds)?;
-        let context = normalized(&directory.join(&build.context));
-        Some((dockerfile, context, image))
-    });
+    let built = service
+        .build
+        .as_ref()
+        .and_then(|build| read_build(directory, build, bounds));
 
     let built_image = built.as_ref().map(|(_, _, image)| image);
     let origin = ImageOrigin::of(&service, built_image);
@@ -398,14 +398,15 @@ fn service_container(
     }
 }
 
-/// The Dockerfile of a service. It must have a usual name, and be below the compose file or in the
-/// same repository.
+/// The Dockerfile of a service, its context and its image. The file must have a usual name, and be
+/// below the compose file or in the same repository.
 fn read_build(
     directory: &Path,
     build: &ComposeBuild,
     bounds: &Bounds,
-) -> Option<(PathBuf, BuiltImage)> {
-    let path = normalized(&directory.join(&build.context).join(&build.dockerfile));
+) -> Option<(PathBuf, PathBuf, BuiltImage)> {
+    let context = normalized(&directory.join(&build.context));
+    let path = normalized(&context.join(&build.dockerfile));
     let has_usual_name = is_dockerfile_name(path.file_name()?.to_str()?);
     let is_in_repository = || {
         let real_path = path.canonicalize().ok().filter(|_| bounds.contain(&path));
@@ -416,8 +417,10 @@ fn read_build(
     if !has_usual_name || !path.starts_with(directory) && !is_in_repository() {
         return None;
     }
-    let image = dockerfile::read(&read_text(&path)?, build.target.as_deref(), &build.args)?;
-    Some((path, image))
+
+    let mut image = dockerfile::read(&read_text(&path)?, build.target.as_deref(), &build.args)?;
+    insert_download_scripts(&mut image, &context, bounds);
+    Some((path, context, image))
 }
 
 /// A container with the image of a Dockerfile that no known service uses.

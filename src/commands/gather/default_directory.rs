@@ -1,7 +1,7 @@
 //! Finds the directory for checkpoints of jobs that take it from a constant or a setting.
 
 use super::containers::read_text;
-use super::files_around::{is_script, is_yaml};
+use super::files_around::{can_configure_job, has_extension, is_script};
 use super::job_code::without_block_comments;
 use super::project_files::ProjectFiles;
 use crate::config::manifest::{contains_any, path_of_file_uri};
@@ -9,18 +9,6 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 const MOST_FILES: usize = 500;
-const EXTENSIONS: [&str; 10] = [
-    "json",
-    "conf",
-    "ini",
-    "java",
-    "kt",
-    "properties",
-    "py",
-    "scala",
-    "sql",
-    "toml",
-];
 
 /// The local directory, if all files of a project name only this one place for checkpoints, and its code or
 /// its compose file does so.
@@ -29,7 +17,7 @@ pub(super) fn only_checkpoint_directory(project: &Path, compose_file: &Path) -> 
     let paths: Vec<&PathBuf> = listing
         .files
         .iter()
-        .filter(|path| can_name_directory(path))
+        .filter(|path| can_configure_job(path) || has_extension(path, &["json"]))
         .collect();
     if paths.len() > MOST_FILES {
         return None;
@@ -54,18 +42,6 @@ pub(super) fn only_checkpoint_directory(project: &Path, compose_file: &Path) -> 
     let path = path_of_file_uri(&uris.pop_first().filter(|_| is_used)?)?;
     (!contains_any(&path, &["$", "%", "{", ":", "/Users/", "/home/"]) && path.len() > 1)
         .then_some(path)
-}
-
-fn can_name_directory(path: &Path) -> bool {
-    let has_variables = path
-        .file_name()
-        .is_some_and(|name| name.to_string_lossy().contains(".env"));
-    has_variables
-        || is_script(path)
-        || is_yaml(path)
-        || EXTENSIONS
-            .iter()
-            .any(|end| path.extension() == Some(end.as_ref()))
 }
 
 /// A file without its comments. Of a page, only the flags of commands count: the rest has examples for other sites.

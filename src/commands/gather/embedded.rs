@@ -243,13 +243,24 @@ fn completeness(inner: &EmbeddedConfig) -> Completeness {
         Some(object) if object.kind == "FlinkSessionJob" => true,
         Some(object) if object.is_of_emr || object.is_patch() => true,
         Some(object) if object.kind.starts_with("Flink") => false,
-        Some(_) => inner.form == Form::Map || is_of_operator(inner),
+        Some(_) => inner.form == Form::Map || is_of_operator(inner) || adds_to_unseen_file(inner),
     };
     if is_part || inner.is_from_template {
         Completeness::Part
     } else {
         Completeness::Complete
     }
+}
+
+/// True for the arguments of a pod whose configuration file fctl does not see.
+fn adds_to_unseen_file(inner: &EmbeddedConfig) -> bool {
+    let has_only_arguments = inner.form == Form::Appended && inner.text.is_empty();
+    has_only_arguments
+        && inner
+            .started
+            .processes
+            .iter()
+            .any(|process| !process.shows_configuration())
 }
 
 /// True for the default configuration of the Flink Kubernetes operator. Each FlinkDeployment adds

@@ -109,10 +109,11 @@ fn may_get_library(fault: &FaultKind, container: &DescribedContainer) -> bool {
     ) && texts.any(|text| text.contains("/flink/lib"))
 }
 
-/// Reports a JobManager whose Dockerfile has a base without a version, if a job needs Flink 1.
+/// Reports a JobManager whose Dockerfile is based on Flink 2, if a job needs Flink 1.
 fn old_job(file: &ConfigFile, container: &DescribedContainer) -> Option<FaultKind> {
     let built = container.built_image.as_ref()?;
-    let base = ImageVersion::of(&built.base).filter(|base| base.is_official && base.is_latest())?;
+    let base =
+        ImageVersion::of(&built.base).filter(|base| base.is_official && base.is_flink_2())?;
 
     // CF013 reports the same cause for a file. An argument of the build can change a base with a variable.
     let is_checked = container.starts_job_manager()

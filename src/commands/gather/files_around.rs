@@ -274,3 +274,29 @@ pub(super) fn files_around(
         });
     paths.filter_map(|path| read_text(&path).map(|text| (path, text)))
 }
+
+pub(super) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
+    extensions
+        .iter()
+        .any(|known| path.extension() == Some(known.as_ref()))
+}
+
+/// True for the code of a job, and for the scripts, pages and settings that can give it a value.
+pub(super) fn can_configure_job(path: &Path) -> bool {
+    const EXTENSIONS: [&str; 9] = [
+        "conf",
+        "ini",
+        "java",
+        "kt",
+        "properties",
+        "py",
+        "scala",
+        "sql",
+        "toml",
+    ];
+
+    let has_variables = path
+        .file_name()
+        .is_some_and(|name| name.to_string_lossy().contains("env"));
+    has_variables || is_script(path) || is_yaml(path) || has_extension(path, &EXTENSIONS)
+}

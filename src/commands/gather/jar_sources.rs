@@ -2,7 +2,7 @@
 
 use super::cache::Cache;
 use super::containers::read_text;
-use super::files_around::{is_script, is_yaml};
+use super::files_around::{has_extension, is_script, is_yaml};
 use super::named_jars::NamedJars;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::manifest::{JobNeed, contains_any, file_name};
@@ -68,12 +68,11 @@ impl JarSources {
 
     fn read(root: &Path) -> Option<Self> {
         let project = Some(ProjectFiles::below(root)).filter(|project| project.is_complete)?;
-        let has_extension = |path: &Path, wanted: &str| path.extension() == Some(wanted.as_ref());
         let is_read = |path: &&PathBuf| {
             is_script(path)
                 || is_yaml(path)
                 || file_name(&path.to_string_lossy()).contains("env")
-                || EXTENSIONS.iter().any(|end| has_extension(path, end))
+                || has_extension(path, &EXTENSIONS)
         };
         let paths: Vec<&PathBuf> = project.files.iter().filter(is_read).collect();
         if paths.len() > MOST_FILES {
@@ -108,7 +107,13 @@ impl JarSources {
 
         remove_provided(&mut jobs, &all_text, &named);
         let adds_jars = contains_any(&all_text, &ADDING_TEXTS);
-        let speaks_of_jars = adds_jars || contains_any(&all_text, &["jar", "org.apache.flink"]);
+        // The caller checks the directories that a service mounts.
+        let mut lines = all_text
+            .lines()
+            .filter(|line| !mounts_directory_into_lib(line));
+        let speaks_of_jars = lines.any(|line| {
+            contains_any(line, &ADDING_TEXTS) || contains_any(line, &["jar", "org.apache.flink"])
+        });
         Some(Self {
             can_fetch,
             adds_jars,
@@ -116,6 +121,13 @@ impl JarSources {
             unserved_jobs: jobs,
         })
     }
+}
+
+/// True for `- ./jars:/opt/flink/lib/more`.
+fn mounts_directory_into_lib(line: &str) -> bool {
+    line.trim_start().starts_with("- .")
+        && line.contains(":/opt/flink/lib/")
+        && !line.contains(".jar")
 }
 
 fn needs_of_file(path: &Path, text: &str) -> Vec<JobNeed> {
@@ -148,11 +160,7 @@ fn fetches_jars(path: &Path, text: &str) -> bool {
         // Each such file names the missing jar, and health checks use curl.
         text.lines()
             .any(|line| line.contains("://") && line.contains("jar"))
-    } else if is_script(path)
-        || path
-            .extension()
-            .is_some_and(|end| end == "py" || end == "bat")
-    {
+    } else if is_script(path) || has_extension(path, &["bat", "py"]) {
         text.contains("jar") && contains_any(text, &FETCHING_WORDS)
     } else {
         contains_any(text, &["maven-dependency-plugin", "type: copy", "<copy>"])

@@ -2,7 +2,7 @@
 
 use super::cache::Cache;
 use super::containers::read_text;
-use super::files_around::{is_script, is_yaml};
+use super::files_around::{has_extension, is_script, is_yaml};
 use super::job_code::{brings_own_flink, is_build_file, without_block_comments};
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::manifest::contains_any;
@@ -208,10 +208,7 @@ fn files_within(
 }
 
 fn is_source(path: &Path) -> bool {
-    EXTENSIONS
-        .iter()
-        .any(|known| path.extension() == Some(known.as_ref()))
-        && !path.ancestors().any(|level| level.ends_with("src/test"))
+    has_extension(path, &EXTENSIONS) && !path.ancestors().any(|level| level.ends_with("src/test"))
 }
 
 fn built_jar(build_file: &Path, root: &Path, project: &ProjectFiles) -> Option<BuiltJar> {

@@ -2,7 +2,7 @@
 
 use super::cache::Cache;
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::files_around::{is_script, is_yaml};
+use super::files_around::{can_configure_job, has_extension};
 use super::jar_paths::wrong_jar_path;
 use super::job_code::{JobCode, without_block_comments};
 use super::job_directory::project_of;
@@ -106,36 +106,11 @@ fn shows_options(service: &DescribedContainer, root: &Path) -> bool {
 /// True if a file of the repository mentions an interval for checkpoints or turns them on, or cannot be read.
 fn may_turn_checkpoints_on(root: &Path) -> bool {
     const MOST_FILES: usize = 1_000;
-    const CODE: [&str; 9] = [
-        "conf",
-        "ini",
-        "java",
-        "kt",
-        "properties",
-        "py",
-        "scala",
-        "sql",
-        "toml",
-    ];
     /// Large files with these extensions are data.
     const MAYBE_DATA: [&str; 3] = ["json", "txt", "xml"];
     static KNOWN: Cache<PathBuf, bool> = Cache::new();
 
-    let has_extension = |path: &Path, known: &[&str]| {
-        known
-            .iter()
-            .any(|end| path.extension() == Some(end.as_ref()))
-    };
-    let is_read = |path: &&PathBuf| {
-        let has_variables = path
-            .file_name()
-            .is_some_and(|name| name.to_string_lossy().contains("env"));
-        is_script(path)
-            || is_yaml(path)
-            || has_variables
-            || has_extension(path, &CODE)
-            || has_extension(path, &MAYBE_DATA)
-    };
+    let is_read = |path: &&PathBuf| can_configure_job(path) || has_extension(path, &MAYBE_DATA);
     let can_do_it = |path: &&PathBuf| {
         read_text(path).map_or(!has_extension(path, &MAYBE_DATA), |text| {
             speaks_of_checkpoints(&text)

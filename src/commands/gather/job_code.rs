@@ -4,14 +4,15 @@ use super::assessed::LoadedConfig;
 use super::cache::Cache;
 use super::containers::read_text;
 use super::file_text::LoadedConfigs;
-use super::files_around::{is_script, is_yaml};
-use super::job_version::{built_version, named_version};
+use super::files_around::{has_extension, is_script, is_yaml};
+use super::job_version::built_version;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::dockerfile;
 use crate::config::manifest::{contains_any, file_name, path_of_file_uri};
 use crate::flink::job_source::{is_stream_job, without_comments};
+use crate::flink::removed_classes::{self, OldApi};
 use crate::flink::version::NamedVersion;
-use crate::flink::{Version, options, removed_classes};
+use crate::flink::{Version, options};
 use crate::io::ConfigFile;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
@@ -77,9 +78,9 @@ pub(super) struct JobCode {
     /// The places that jobs choose for their checkpoints, each with the files of these jobs. `None` stands
     /// for all places that are no fixed directory in a container.
     pub(super) directories: BTreeMap<Option<String>, Vec<PathBuf>>,
-    /// The first file that uses a class of Flink 1 only, and that class. `None` also if the
+    /// The first file that uses something that only Flink 1 has. `None` also if the
     /// job can be for another cluster of the repository.
-    pub(super) old_job: Option<(PathBuf, &'static str)>,
+    pub(super) old_job: Option<(PathBuf, OldApi)>,
     /// The Flink version in the nearest build file above that job.
     pub(super) old_job_version: Option<NamedVersion>,
 }
@@ -155,14 +156,13 @@ impl JobCode {
         let project = ProjectFiles::below(root);
         let mut code = Self::default();
         let files = own_files(root, &project, &EXTENSIONS);
+        let mut old_jobs = Vec::new();
         for path in &files {
-            let had_old_job = code.old_job.is_some();
-            code.add_file(path);
-            if !had_old_job && code.old_job.is_some() {
-                code.old_job_version = built_for(path, &project);
-                code.old_job.take_if(|_| brings_own_flink(path, &project));
-            }
+            let text = without_block_comments(&read_text(path).unwrap_or_default());
+            code.add_file(path, &text);
+            old_jobs.extend(removed_classes::first_use(&text).map(|usage| (*path, usage)));
         }
+        code.add_old_job(old_jobs, &project);
 
         let settings = own_files(root, &project, &SETTING_EXTENSIONS);
         let has_interval = |path: &&PathBuf| {
@@ -249,30 +249,43 @@ impl JobCode {
             .then_some(name)
     }
 
-    fn add_file(&mut self, path: &Path) {
-        let text = without_block_comments(&read_text(path).unwrap_or_default());
-        if lines_with(&text, &STARTS_JOB).next().is_some() {
+    fn add_file(&mut self, path: &Path, text: &str) {
+        if lines_with(text, &STARTS_JOB).next().is_some() {
             self.jobs.push(path.to_owned());
         }
-        if is_stream_job(&text) {
+        if is_stream_job(text) {
             self.stream_jobs.push(path.to_owned());
         }
-        if lines_with(&text, &TURNS_ON).next().is_some() {
+        if lines_with(text, &TURNS_ON).next().is_some() {
             self.turns_checkpoints_on = true;
             self.checkpointing_jobs.push(path.to_owned());
         }
 
-        let runs_in_editor = runs_in_editor(&text);
-        for line in lines_with(&text, &SETS_STORAGE) {
+        let runs_in_editor = runs_in_editor(text);
+        for line in lines_with(text, &SETS_STORAGE) {
             self.sets_storage = true;
             let directory = fixed_directory(line).filter(|_| !runs_in_editor);
             let files = self.directories.entry(directory).or_default();
             files.push(path.to_owned());
         }
+    }
 
-        if self.old_job.is_none() {
-            let class = removed_classes::first_used(&text);
-            self.old_job = class.map(|class| (path.to_owned(), class));
+    /// Keeps the first of the jobs that needs a cluster with Flink 1.
+    fn add_old_job(&mut self, mut jobs: Vec<(&PathBuf, OldApi)>, project: &ProjectFiles) {
+        /// Each check reads the build files above the job.
+        const MOST_JOBS: usize = 20;
+
+        // A class is certain, whatever the build file says.
+        jobs.sort_by_key(|(_, api)| matches!(api, OldApi::Method(_)));
+        for (path, api) in jobs.into_iter().take(MOST_JOBS) {
+            let version = built_for(path, project);
+            let is_old = matches!(api, OldApi::Class(_))
+                || version.is_some_and(|version| version < Version::V2_0.into());
+            if is_old && !brings_own_flink(path, project) {
+                self.old_job = Some((path.clone(), api));
+                self.old_job_version = version;
+                return;
+            }
         }
     }
 }
@@ -343,8 +356,8 @@ pub(super) fn brings_own_flink(job: &Path, project: &ProjectFiles) -> bool {
 
 /// True if the repository can start Flink 1, or has jobs for Flink 2.
 fn has_other_cluster(project: &ProjectFiles) -> bool {
-    /// An image of Flink 1, and the fields with which kustomize replaces an image.
-    const IMAGES: [&str; 3] = ["flink:1.", "newName:", "newTag:"];
+    /// An image that can have Flink 1, and the fields with which kustomize replaces an image.
+    const IMAGES: [&str; 4] = ["flink:1.", "flink:${", "newName:", "newTag:"];
 
     let is_wanted = |path: &&PathBuf| is_yaml(path) || is_script(path) || is_build_file(path);
     let files: Vec<&PathBuf> = project.files.iter().filter(is_wanted).collect();
@@ -352,9 +365,13 @@ fn has_other_cluster(project: &ProjectFiles) -> bool {
     let shows_other = |path: &&PathBuf| {
         let text = read_text(path).unwrap_or_default();
         if is_build_file(path) {
-            named_version(&text).is_some_and(|version| version >= Version::V2_0.into())
+            built_version(&text).is_some_and(|version| version >= Version::V2_0.into())
         } else {
-            lines_with(&text, &IMAGES).next().is_some()
+            // The name of an image alone starts nothing in a page.
+            let is_page = has_extension(path, &["md"]);
+            let joined = text.replace('\r', "").replace("\\\n", " ");
+            lines_with(&joined, &IMAGES)
+                .any(|line| !is_page || contains_any(line, &["FROM", "docker", "image", "podman"]))
         }
     };
     !project.is_complete || files.len() > MOST_FILES || files.iter().any(shows_other)

@@ -12,8 +12,10 @@ pub(super) fn is_listed(file: &ConfigFile) -> bool {
     };
 
     let services = services_of(&path, &file.bounds);
+    let mut files = services
+        .iter()
+        .flat_map(|service| service.config_files.iter().chain(&service.misplaced_files));
+    // A copied directory need not have a configuration.
     services.iter().any(|service| service.role.is_some())
-        && services
-            .iter()
-            .all(|service| service.config_files.is_empty() && service.misplaced_files.is_empty())
+        && files.all(|file| file.is_copy && !file.host_path.exists())
 }

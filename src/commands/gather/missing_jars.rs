@@ -1,12 +1,14 @@
 //! Finds jars that the cluster of a compose file needs, and that nothing in its repository provides.
 
 use super::containers::{DescribedContainer, read_text, services_of};
+use super::files_around::{any_file_around, has_word, is_script};
 use super::jar_sources::{JarSources, may_fetch_jars};
 use super::missing_paths::is_missing_file;
 use crate::config::Span;
+use crate::config::dockerfile::GivenFile;
 use crate::config::manifest::{
     ContainerFault, DerivedImage, FaultKind, JobFault, connector_for_flink_1, contains_any,
-    file_name, is_directory_for_jars,
+    file_name, is_directory_for_jars, is_host_directory,
 };
 use crate::io::ConfigFile;
 use std::collections::BTreeSet;
@@ -104,11 +106,10 @@ fn unmet_needs(
         .iter()
         .flat_map(|service| given_paths(service))
         .collect();
-    if given.is_empty()
-        || !of_flink
-            .iter()
-            .all(|c| has_only_jars_of_flink(c) || names_its_jars(c))
-    {
+    let shows_jars = |service: &&DescribedContainer| {
+        has_only_jars_of_flink(service) || names_its_jars(service, file)
+    };
+    if given.is_empty() || !of_flink.iter().all(shows_jars) {
         return None;
     }
 
@@ -198,12 +199,44 @@ fn has_only_jars_of_flink(service: &DescribedContainer) -> bool {
 }
 
 /// True if the image, the volumes and the command of a service add jars only one by one.
-fn names_its_jars(service: &DescribedContainer) -> bool {
+fn names_its_jars(service: &DescribedContainer, file: &ConfigFile) -> bool {
     let derived = service.built_image.as_ref().and_then(DerivedImage::of);
-    let mut targets = service.volumes.iter().map(|volume| &volume.target);
+    let mut directories = service
+        .volumes
+        .iter()
+        .filter(|volume| is_directory_for_jars(&volume.target));
     let mut words = service.variables.command.iter();
 
     (service.has_official_image || derived.is_some_and(DerivedImage::names_its_jars))
-        && !targets.any(|target| is_directory_for_jars(target))
+        && directories
+            .next()
+            .is_none_or(|volume| stays_empty(volume, &service.path, file))
+        && directories.next().is_none()
         && !words.any(|word| contains_any(word, &["cp ", "ln ", "tar ", "unzip "]))
+}
+
+/// True for a directory below `lib` that the repository neither has nor fills. `path` is the real
+/// path of the compose file.
+fn stays_empty(volume: &GivenFile, path: &Path, file: &ConfigFile) -> bool {
+    let directory = volume.source.trim_end_matches('/');
+    // Git has no directory whose files it ignores.
+    let sources = [directory, &format!("{directory}/any.jar")];
+    let has_other_use = |text: &str| {
+        text.lines()
+            .any(|line| has_word(line, file_name(directory)) && !line.contains(&volume.target))
+    };
+
+    is_host_directory(directory)
+        && !directory.contains('$')
+        && volume.target.starts_with("/opt/flink/lib/")
+        && sources
+            .iter()
+            .all(|source| is_missing_file(path, source, &file.bounds))
+        && !may_fetch_jars(file)
+        && !any_file_around(
+            path,
+            &file.bounds,
+            |other| other == path || is_script(other),
+            has_other_use,
+        )
 }

@@ -2,13 +2,21 @@
 
 use super::job_builds::JobBuilds;
 use super::job_code::JobCode;
-use crate::config::manifest::FaultKind;
+use super::job_directory::project_of;
+use crate::config::manifest::{FaultKind, ImageVersion};
 use crate::io::ConfigFile;
 
 /// The fault of a JobManager with an image of Flink 2. `None` if the repository has no such job.
 pub(super) fn old_job_fault(file: &ConfigFile, image: &str) -> Option<FaultKind> {
     let code = JobCode::around(file);
-    let (path, class) = code.old_job.as_ref()?;
+    let (path, api) = code.old_job.as_ref()?;
+
+    // Somebody has chosen Flink 2 on purpose, so old jobs in other directories are not for this
+    // cluster.
+    if !ImageVersion::of(image)?.is_latest() {
+        let manifest = file.bounds.real_path(file.file.as_deref()?)?;
+        project_of(&manifest).filter(|project| path.starts_with(project))?;
+    }
 
     // The setting for Java does not apply to the compilers of other languages.
     let builds = JobBuilds::around(file);
@@ -22,7 +30,7 @@ pub(super) fn old_job_fault(file: &ConfigFile, image: &str) -> Option<FaultKind>
     Some(FaultKind::OldJob {
         image: image.to_owned(),
         job_file: path.file_name()?.to_string_lossy().into_owned(),
-        class,
+        change: api.change_text(),
         job_version: code.old_job_version.map(|version| version.to_string()),
         job_java: build.and_then(|build| build.jar.java),
     })

@@ -65,8 +65,14 @@ impl DescribedContainer {
 
     /// True if a service can have volumes that its compose file does not list for it.
     pub(super) fn may_have_other_volumes(&self, bounds: &Bounds) -> bool {
-        let hides_volumes =
-            |text: String| contains_any(&text, &["volumes_from", "extends:", "driver_opts"]);
+        let hides_volumes = |text: String| {
+            // Any other volume with `driver_opts` can be a directory of the host.
+            let in_memory = text
+                .lines()
+                .filter(|line| line.contains("device:") && line.contains("tmpfs"));
+            contains_any(&text, &["volumes_from", "extends:"])
+                || text.matches("driver_opts").count() > in_memory.count()
+        };
         self.volumes
             .iter()
             .any(|volume| volume.target.contains('$'))

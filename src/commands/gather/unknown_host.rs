@@ -41,6 +41,10 @@ pub(super) fn unknown_host(
 
     let job_manager = services.iter().find(|c| c.starts_job_manager())?;
     let service = job_manager.service.clone();
-    let kind = FaultKind::UnknownHost { name, service };
+    let kind = FaultKind::UnknownHost {
+        name,
+        service,
+        is_address_of_both: false,
+    };
     Some(ContainerFault::new(kind, entry.value_span))
 }

@@ -219,14 +219,13 @@ impl Project {
 
     /// True if a file with `{{` has the ConfigMap with this key. fctl reads no objects from such a file.
     fn has_key_in_template(&self, config_map: &str, key: &str) -> bool {
-        let wanted = [
-            "kind: ConfigMap".to_owned(),
-            format!("name: {config_map}"),
-            format!(" {key}:"),
-        ];
+        let wanted = ["kind: ConfigMap".to_owned(), format!(" {key}:")];
+        let is_name = |line: &str| line.contains("name:") && has_word(line, config_map);
         let templates = self.texts().filter(|text| text.contains("{{"));
         let mut documents = templates.flat_map(|text| text.split("\n---"));
-        documents.any(|document| wanted.iter().all(|part| document.contains(part)))
+        documents.any(|document| {
+            wanted.iter().all(|part| document.contains(part)) && document.lines().any(is_name)
+        })
     }
 
     /// True if a volume, a variable or a command can refer to the ConfigMap.

@@ -22,6 +22,8 @@ pub struct Property {
     /// The argument with the key and the value.
     pub argument: PlacedText,
     pub fault: Option<PropertyFault>,
+    /// True if Kubernetes can replace a `$(NAME)` in the value.
+    pub(super) has_variable: bool,
 }
 
 impl Property {
@@ -161,6 +163,7 @@ fn read_property(assignment: &str, argument: &PlacedText) -> Property {
         value: value.trim().to_owned(),
         argument: argument.clone(),
         fault: has_colon.then_some(PropertyFault::Colon),
+        has_variable: false,
     }
 }
 

@@ -11,6 +11,8 @@ const SCRIPTS: [(&str, &str); 3] = [
     ("taskmanager.sh", "taskmanager"),
 ];
 
+const START_SCRIPT: &str = "/docker-entrypoint.sh";
+
 /// The flags before a command line for a shell.
 const SHELL_FLAGS: [&str; 3] = ["-c", "-ec", "-lc"];
 
@@ -46,8 +48,8 @@ const PREPARING_PROGRAMS: [&str; 15] = [
     "set", "sleep", "wget",
 ];
 
-/// The arguments of the image's start script, if a shell calls it last: `jobmanager` for
-/// `bash -c "wget URL && /docker-entrypoint.sh jobmanager"`.
+/// The arguments of the image's start script, if a shell calls it last or in the background:
+/// `jobmanager` for `bash -c "wget URL && /docker-entrypoint.sh jobmanager"`.
 ///
 /// `None` if an earlier command can change the configuration.
 pub(super) fn arguments_after_preparation(command: &[PlacedText]) -> Option<Vec<PlacedText>> {
@@ -59,7 +61,7 @@ pub(super) fn arguments_after_preparation(command: &[PlacedText]) -> Option<Vec<
     }
 
     // The commands are checked one by one, without the redirections and conditions around them.
-    let mut joined = line.text.replace("\\\n", " ");
+    let mut joined = without_later_commands(&line.text).replace("\\\n", " ");
     for separator in ["2>/dev/null", "|| true", "&&", " then", "\nthen"] {
         joined = joined.replace(separator, ";");
     }
@@ -75,8 +77,38 @@ pub(super) fn arguments_after_preparation(command: &[PlacedText]) -> Option<Vec<
         span: line.span,
     })?;
     let (script, arguments) = words.split_first()?;
-    let is_start_script = script.text == "/docker-entrypoint.sh";
+    let is_start_script = script.text == START_SCRIPT;
     is_start_script.then(|| arguments.to_vec())
+}
+
+/// Removes what follows `/docker-entrypoint.sh jobmanager &`, if it only waits and submits jobs.
+fn without_later_commands(line: &str) -> &str {
+    const LATER_PROGRAMS: [&str; 7] = [
+        "echo",
+        "flink",
+        "sleep",
+        "sql-client.sh",
+        "tail",
+        "true",
+        "wait",
+    ];
+
+    let later = line
+        .split_once(START_SCRIPT)
+        .and_then(|(_, rest)| rest.split_once('&'));
+    let Some((_, later)) = later.filter(|(_, later)| !later.starts_with('&')) else {
+        return line;
+    };
+
+    let mut programs = later
+        .split([';', '&', '|', '\n'])
+        .filter_map(|command| command.split_whitespace().next());
+    if programs.all(|program| LATER_PROGRAMS.contains(&file_name(program))) && !later.contains('>')
+    {
+        &line[..line.len() - later.len() - 1]
+    } else {
+        line
+    }
 }
 
 /// The words of the last command of `bash -c LINE`. `None` for another command, and if the line can keep

@@ -31,6 +31,8 @@ pub(super) struct ComposeFile {
 pub(super) struct ServiceNetworks {
     /// `None` if the service can reach containers that the file does not show.
     pub(super) names: Option<Vec<String>>,
+    /// The key of its first network. A service joins a network by this key, and not by its `name`.
+    first_key: String,
     /// True if other hosts can call a JobManager in this service.
     pub(super) publishes_rpc_port: bool,
     /// `container_name` and the aliases of the service.
@@ -43,6 +45,16 @@ pub(super) struct ServiceNetworks {
     pub(super) has_names_of_host: bool,
     /// False if `localhost` can lead to the host or to another container.
     pub(super) has_own_localhost: bool,
+}
+
+impl ServiceNetworks {
+    /// A network that `caller` must join to reach this service. `None` if they have one in common,
+    /// or can have one.
+    pub(super) fn missing_in(&self, caller: &Self) -> Option<String> {
+        let (own, joined) = (self.names.as_ref()?, caller.names.as_ref()?);
+        let is_shared = own.iter().any(|name| joined.contains(name));
+        (!is_shared).then(|| self.first_key.clone())
+    }
 }
 
 /// `orders` for `orders:latest`. Both are one image.
@@ -117,8 +129,9 @@ impl ComposeFile {
 
     /// False if `localhost` can lead to the host or to another container.
     pub(super) fn has_own_localhost(&self, name: &str, service: Part<'_>) -> bool {
-        let keys = ["extra_hosts", "extends"];
-        self.has_own_network(name, service) && keys.iter().all(|key| service.get(key).is_none())
+        self.has_own_network(name, service)
+            && service.get("extends").is_none()
+            && !adds_hosts(service)
     }
 
     pub(super) fn networks_of(&self, name: &str, service: Part<'_>) -> ServiceNetworks {
@@ -132,16 +145,13 @@ impl ComposeFile {
             Some(name) => name.clone(),
             None => (key == "default").then(|| key.to_owned()),
         };
-        let names: Option<Vec<String>> = keys.into_iter().map(name_of).collect();
+        let names: Option<Vec<String>> = keys.iter().copied().map(name_of).collect();
 
-        let other_ways = [
-            "network_mode",
-            "extra_hosts",
-            "extends",
-            "dns",
-            "dns_search",
-        ];
-        let is_closed = other_ways.iter().all(|key| service.get(key).is_none());
+        let has_other_names = adds_hosts(service)
+            || ["dns", "dns_search", "extends"]
+                .iter()
+                .any(|key| service.get(key).is_some());
+        let is_closed = !has_other_names && service.get("network_mode").is_none();
         let mut ports =
             list(service, "ports").filter_map(|port| port.get("target").unwrap_or(port).text());
         let aliases = pairs(service, "networks").flat_map(|(_, network)| list(network, "aliases"));
@@ -149,11 +159,11 @@ impl ComposeFile {
         let text_of = |part: Part<'_>| part.text().map(str::to_owned);
         let is_on_host = service.get("network_mode").and_then(Part::text) == Some("host");
         ServiceNetworks {
+            first_key: keys[0].to_owned(),
             other_names: other_names.filter_map(text_of).collect(),
             name_place: service.get("container_name").map(Part::span),
             links: list(service, "links").filter_map(text_of).collect(),
-            has_names_of_host: is_on_host
-                && other_ways[1..].iter().all(|key| service.get(key).is_none()),
+            has_names_of_host: is_on_host && !has_other_names,
             has_own_localhost: self.has_own_localhost(name, service),
             names: names.filter(|_| is_closed),
             publishes_rpc_port: ports.any(|port| port.contains("6123")),
@@ -161,8 +171,18 @@ impl ComposeFile {
     }
 }
 
+/// True if `extra_hosts` has another name than the usual one for the host.
+fn adds_hosts(service: Part<'_>) -> bool {
+    let listed = list(service, "extra_hosts").map(|entry| entry.text().unwrap_or(""));
+    let mut entries = listed.chain(pairs(service, "extra_hosts").map(|(name, _)| name));
+    entries.any(|entry| !entry.starts_with("host.docker.internal"))
+}
+
 /// The entries of the map that a key has.
-fn pairs<'a>(part: Part<'a>, key: &str) -> impl Iterator<Item = (&'a str, Part<'a>)> + use<'a> {
+pub(super) fn pairs<'a>(
+    part: Part<'a>,
+    key: &str,
+) -> impl Iterator<Item = (&'a str, Part<'a>)> + use<'a> {
     let pairs = part.get(key).into_iter().flat_map(Part::pairs);
     let named = pairs.filter_map(|(name, value)| Some((name.text()?, value)));
     named.take(MOST_ITEMS)

@@ -43,7 +43,7 @@ pub(super) fn connector_faults(image: &BuiltImage, base: &ImageVersion) -> Vec<F
     match (old_connector(image, base), thin_connector(image)) {
         // A jar that must be replaced needs no library.
         (Some(old), Some(FaultKind::ThinConnector { jar, .. }))
-            if is_flink_2(base) && is_for_flink_1(&jar) =>
+            if base.is_flink_2() && is_for_flink_1(&jar) =>
         {
             vec![old]
         }
@@ -65,7 +65,7 @@ fn old_connector(image: &BuiltImage, base: &ImageVersion) -> Option<FaultKind> {
     let copied = into_lib.map(|copy| copy.source.as_str());
     let jars: Vec<&str> = downloaded.chain(copied).map(file_name).collect();
 
-    if is_flink_2(base) {
+    if base.is_flink_2() {
         return connector_for_flink_1(&jars, base, Some(image), "the Dockerfile");
     }
     if minor_release(&base.release)? < (1, 18) || may_add_guava(image) {
@@ -89,7 +89,7 @@ pub fn connector_for_flink_1(
     built: Option<&BuiltImage>,
     added_by: &'static str,
 ) -> Option<FaultKind> {
-    if !is_flink_2(image) {
+    if !image.is_flink_2() {
         return None;
     }
 
@@ -122,10 +122,6 @@ fn may_install_pyflink(image: &BuiltImage) -> bool {
             &["apache-flink", "apache_flink", " -r ", " --requirement"],
         )
     })
-}
-
-fn is_flink_2(image: &ImageVersion) -> bool {
-    image.is_latest() || minor_release(&image.release) >= Some((2, 0))
 }
 
 /// The first jar of a connector. `None` if one of its jars is not old, because Flink may get that one.

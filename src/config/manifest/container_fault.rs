@@ -61,14 +61,15 @@ pub enum FaultKind {
         job_file: String,
         needs: Vec<JobNeed>,
     },
-    /// A JobManager has this image without a version. The caller replaces this by `OldJob`, if the
+    /// A cluster has this image of Flink 2. The caller replaces this by `OldJob`, if the
     /// repository has such a job.
     UncheckedJobs { image: String },
     /// The file `job_file` uses a class that this image, which has Flink 2, does not have.
     OldJob {
         image: String,
         job_file: String,
-        class: &'static str,
+        /// What Flink 2 has done: "removed `Time`".
+        change: String,
         /// `1.15`, if a build file names the Flink version of the job.
         job_version: Option<String>,
         /// The oldest Java that can load the job.
@@ -201,7 +202,12 @@ pub enum FaultKind {
     UnknownService { name: String, meant: String },
     /// No container of a compose file has the name that the TaskManager calls. `service` is the
     /// JobManager.
-    UnknownHost { name: String, service: String },
+    UnknownHost {
+        name: String,
+        service: String,
+        /// True if the JobManager has this name as its own address.
+        is_address_of_both: bool,
+    },
     /// A TaskManager has no network in common with the JobManager in `service`, which is in
     /// `network`.
     SeparateNetworks { service: String, network: String },

@@ -135,12 +135,15 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     faults.extend(unchecked_job_code(&all));
     faults.extend(containers.all.iter().find_map(unchecked_jars));
     faults.extend(old_files_in_images(containers));
-    faults.extend(all.iter().find_map(unchecked_jobs));
+    faults.extend(unchecked_jobs(&all));
 
     // The first fault names the configuration, and the caller removes most of these.
     faults.extend(unchecked_services(&containers.all));
     faults.extend(containers.all.iter().filter_map(own_image_without_command));
     faults.extend(job_checks(&all).into_iter().flatten());
+    faults.extend(
+        task_manager_alone(&all).map(|container| pending_check(JobCheck::Kafka, container)),
+    );
     faults.extend(all.iter().filter_map(unchecked_scale));
     faults.extend(unchecked_clients);
     faults
@@ -232,11 +235,21 @@ fn job_checks(all: &[ConfiguredContainer<'_>]) -> Option<[ContainerFault; 5]> {
         (JobCheck::Slots, task_manager),
         (JobCheck::Jars, task_manager),
     ];
-    job_manager.is_service().then(|| {
-        checks.map(|(check, container)| {
-            ContainerFault::new(FaultKind::PendingJobCheck(check), container.start_place())
-        })
-    })
+    job_manager
+        .is_service()
+        .then(|| checks.map(|(check, container)| pending_check(check, container)))
+}
+
+fn pending_check(check: JobCheck, container: &FlinkContainer) -> ContainerFault {
+    ContainerFault::new(FaultKind::PendingJobCheck(check), container.start_place())
+}
+
+/// The first TaskManager of a compose file without a known JobManager. Some people start their
+/// JobManager with a script of their own.
+fn task_manager_alone<'a>(all: &[ConfiguredContainer<'a>]) -> Option<&'a FlinkContainer> {
+    let container = all.iter().find(|c| c.is_task_manager())?.container;
+    (container.is_service() && !all.iter().any(ConfiguredContainer::is_job_manager))
+        .then_some(container)
 }
 
 /// A service of Flink. The caller looks for the jars that the cluster needs.
@@ -286,13 +299,22 @@ fn unchecked_scale(configured: &ConfiguredContainer<'_>) -> Option<ContainerFaul
     ))
 }
 
-/// A JobManager whose image has no version. CF013 reports the same cause for a mounted file.
-fn unchecked_jobs(configured: &ConfiguredContainer<'_>) -> Option<ContainerFault> {
-    let container = configured.container;
+/// A container that shows that the cluster has Flink 2. The caller reads the code of the jobs.
+fn unchecked_jobs(all: &[ConfiguredContainer<'_>]) -> Option<ContainerFault> {
+    let job_managers = all
+        .iter()
+        .filter(|c| c.is_job_manager())
+        .map(|c| c.container);
+    job_managers
+        .chain(task_manager_alone(all))
+        .find_map(unchecked_jobs_of)
+}
+
+/// CF013 reports the same cause for a mounted file.
+fn unchecked_jobs_of(container: &FlinkContainer) -> Option<ContainerFault> {
     let version = container.image_version.as_ref()?;
-    let is_checked = configured.is_job_manager()
-        && container.image_maker == ImageMaker::Flink
-        && version.is_latest()
+    let is_checked = container.image_maker == ImageMaker::Flink
+        && version.is_flink_2()
         && !container.image.text.contains('$')
         && !container.is_built
         && !container.has_other_config;

@@ -42,6 +42,12 @@ impl ContainerUser {
         }
     }
 
+    /// True if root runs the start script of this image.
+    pub fn starts_as_root(self, image: Option<&ImageVersion>) -> bool {
+        self == Self::Root
+            || self == Self::OfImage && image.is_some_and(|image| !image.starts_as_flink())
+    }
+
     /// True if the start script of this image can run its command as root.
     pub fn may_stay_root(self, image: Option<&ImageVersion>) -> bool {
         matches!(self, Self::Root | Self::Unknown)

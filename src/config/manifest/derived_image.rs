@@ -55,8 +55,10 @@ impl<'a> DerivedImage<'a> {
     pub fn of(image: &'a BuiltImage) -> Option<Self> {
         let derived = Self { image };
         let is_official = image_maker(&image.base) == Some(ImageMaker::Flink);
+        // PyFlink has a `bin` of its own.
         let mut changes = derived.texts().filter(|text| !text.starts_with("export "));
-        (is_official && !changes.any(|text| text.contains("flink/bin"))).then_some(derived)
+        (is_official && !changes.any(|text| text.replace("/pyflink/", "").contains("flink/bin")))
+            .then_some(derived)
     }
 
     /// True if its containers run the start script of the Flink project.
@@ -85,7 +87,7 @@ impl<'a> DerivedImage<'a> {
 
     /// True if a process has the options that it would have with the base.
     pub fn keeps_configuration(self) -> bool {
-        self.shows_changes() && !self.mentions(&CONFIG_WORDS)
+        self.shows_changes() && !self.texts().any(|text| may_change_options(&text))
     }
 
     /// True if a variable can choose another Java, or give it flags.
@@ -112,16 +114,21 @@ impl<'a> DerivedImage<'a> {
 
     /// True if a process finds its JobManager as it would with the base: commands only append other options.
     pub fn keeps_address(self) -> bool {
-        let mut changes = self
-            .texts()
-            .filter(|text| contains_any(text, &CONFIG_WORDS));
+        let mut changes = self.texts().filter(|text| may_change_options(text));
         self.shows_changes() && changes.all(|text| appends_other_option(&text))
+    }
+
+    /// True if the start script writes only the variables of the service into the configuration,
+    /// and no step turns high availability on.
+    pub fn applies_variables(self) -> bool {
+        self.keeps_start_script()
+            && !self.mentions(&["availability", "flink_conf", "flink_properties"])
     }
 
     /// True if no command and no variable changes options. A copied file can do that.
     pub fn edits_no_options(self) -> bool {
         let mut steps = self.image.steps.iter().map(|step| step.to_lowercase());
-        self.shows_changes() && !steps.any(|step| contains_any(&step, &CONFIG_WORDS))
+        self.shows_changes() && !steps.any(|step| may_change_options(&step))
     }
 
     /// True if the image has no further file system, in `plugins` or in `lib`.
@@ -288,6 +295,23 @@ impl<'a> DerivedImage<'a> {
     }
 }
 
+/// True for a step or a copy, in lower case, that can change the options of a process.
+fn may_change_options(text: &str) -> bool {
+    /// People also keep the settings of the log and of pip in `conf`. `ruamel.yaml` is a package
+    /// for Python.
+    const OTHER_ENDINGS: [&str; 3] = [".properties", "requirements.txt", "ruamel.yaml"];
+
+    let is_other = |word: &str| OTHER_ENDINGS.iter().any(|ending| word.ends_with(ending));
+    let mut words: Vec<&str> = text.split(' ').collect();
+    if matches!(words[..], ["cp", source, target] if is_other(source) && !target.ends_with(".yaml"))
+    {
+        return false;
+    }
+
+    words.retain(|word| !is_other(word));
+    contains_any(&words.join(" "), &CONFIG_WORDS)
+}
+
 /// True for `echo "a.b: c" >> file`, unless the option is about addresses or high availability.
 fn appends_other_option(command: &str) -> bool {
     let line = command
@@ -298,9 +322,10 @@ fn appends_other_option(command: &str) -> bool {
         let has_key = line
             .trim_start_matches(['"', '\''])
             .starts_with(char::is_alphabetic);
+        // Sizes of memory have no effect on addresses.
         has_key
             && !contains_any(
-                line,
+                &line.replace("manager.memory.", ""),
                 &["availability", "address", "manager", "target", "$", "`"],
             )
     })

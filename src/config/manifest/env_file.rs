@@ -70,6 +70,10 @@ impl ImageVariables {
         Self(usable.map(|(n, v)| (n.to_owned(), v.to_owned())).collect())
     }
 
+    pub fn contains(&self, name: &str) -> bool {
+        self.0.contains_key(name)
+    }
+
     /// Replaces `${NAME}` and `${NAME:-default}` by their values, as Docker Compose does.
     pub fn resolve(&self, image: &str) -> String {
         if image.len() > LONGEST_IMAGE {

@@ -13,6 +13,7 @@ use super::placed_text::PlacedText;
 use super::plain_jars::is_plain_jar;
 use super::port_name::refused_port_name;
 use super::process::{FlinkProcess, ImageMaker};
+use super::process_variables::{MOST_VARIABLES, read_variables};
 use super::workload::{container_image_maker, covers_config, image_maker, list, pod_spec, words};
 use super::workload_refusal::workload_refusals;
 use crate::config::source::Span;
@@ -347,7 +348,7 @@ impl FlinkContainers {
                 build_context: None,
                 entrypoint: words(container.get("command")),
                 arguments: words(container.get("args")),
-                variables: read_variables(container.get("env")),
+                variables: owned_variables(container.get("env")),
                 env_files: Vec::new(),
                 has_unseen_variables: container.get("envFrom").is_some(),
                 has_other_config: volumes.iter().any(|volume| covers_config(&volume.path)),
@@ -392,7 +393,7 @@ impl FlinkContainers {
                 .iter()
                 .all(|key| pod.get(key).is_none());
             for container in list(pod, "containers") {
-                jars.extend(plugins_of(&read_variables(container.get("env"))));
+                jars.extend(plugins_of(&owned_variables(container.get("env"))));
                 shows_plugins &= container.get("image").is_none()
                     && container.get("envFrom").is_none()
                     && container.get("command").is_none();
@@ -415,7 +416,7 @@ impl FlinkContainers {
                     build_context: None,
                     entrypoint: Vec::new(),
                     arguments: Vec::new(),
-                    variables: read_variables(container.get("env")),
+                    variables: owned_variables(container.get("env")),
                     env_files: Vec::new(),
                     has_unseen_variables: true,
                     has_other_config: true,
@@ -489,7 +490,7 @@ fn service_container(
         }),
         entrypoint: words(service.get("entrypoint")),
         arguments: words(service.get("command")),
-        variables: read_variables(service.get("environment")),
+        variables: owned_variables(service.get("environment")),
         env_files: words(service.get("env_file")),
         has_unseen_variables: service.get("env_file").is_some() || service.get("extends").is_some(),
         has_other_config,
@@ -534,37 +535,15 @@ pub(super) fn service_names(name: &str, service: Part<'_>) -> Vec<String> {
 }
 
 /// Reads `env` of a container, or `environment` of a service.
-fn read_variables(part: Option<Part<'_>>) -> Vec<ContainerVariable> {
-    let Some(part) = part else { return Vec::new() };
-
-    let pairs = part.pairs().filter_map(|(name, value)| {
-        Some(ContainerVariable {
-            name: name.text()?.to_owned(),
-            value: value.text().unwrap_or("").to_owned(),
-            place: value.span(),
-            needs_quotes: false,
-        })
+fn owned_variables(part: Option<Part<'_>>) -> Vec<ContainerVariable> {
+    let variables = read_variables(part).into_iter().take(MOST_VARIABLES);
+    let owned = variables.map(|variable| ContainerVariable {
+        name: variable.name.to_owned(),
+        value: variable.value.unwrap_or("").to_owned(),
+        place: variable.place,
+        needs_quotes: variable.needs_quotes,
     });
-    let items = part.items().take(200).filter_map(|item| {
-        if let Some(text) = item.text() {
-            let (name, value) = text.split_once('=').unwrap_or((text, ""));
-            return Some(ContainerVariable {
-                name: name.to_owned(),
-                value: value.to_owned(),
-                place: item.span(),
-                needs_quotes: false,
-            });
-        }
-        let name = item.get("name")?;
-        let value = item.get("value");
-        Some(ContainerVariable {
-            name: name.text()?.to_owned(),
-            value: value.and_then(Part::text).unwrap_or("").to_owned(),
-            place: value.unwrap_or(name).span(),
-            needs_quotes: value.is_some_and(|value| value.is_typed() && !value.is_null()),
-        })
-    });
-    pairs.chain(items).take(200).collect()
+    owned.collect()
 }
 
 /// Reads `SOURCE:PATH[:MODE]`, or a map with `source` and `target`.

@@ -99,6 +99,11 @@ impl ImageVersion {
         }
     }
 
+    /// True from Flink 2 on, and for an image without a version.
+    pub fn is_flink_2(&self) -> bool {
+        self.is_latest() || minor_release(&self.release) >= Some((2, 0))
+    }
+
     /// True for `flink`, `flink:latest` and `flink:java17`: each pull gives the newest Flink.
     pub fn is_latest(&self) -> bool {
         self.release == LATEST
@@ -246,7 +251,7 @@ pub(super) fn with_default_values(image: &str) -> String {
 }
 
 /// The text with the default values of its variables. `None` if one of them has no default.
-pub(super) fn known_text(text: &str) -> Option<String> {
+pub fn known_text(text: &str) -> Option<String> {
     let mut variables = text.split("${").skip(1);
     let has_defaults = variables.all(|rest| rest.split('}').next().unwrap_or("").contains('-'));
     let resolved = with_default_values(text);

@@ -72,6 +72,8 @@ pub enum JobFault {
     UnreachedKafka {
         job_file: String,
         address: String,
+        /// The environment variable that the job reads for the address.
+        variable: Option<String>,
         mistake: KafkaMistake,
         /// An address of the same Kafka that containers can use.
         working: Option<String>,
@@ -106,4 +108,8 @@ pub enum KafkaMistake {
     Localhost,
     UnknownHost,
     ClosedPort,
+    /// The broker is in `network`, and in no network of the TaskManager.
+    OtherNetwork {
+        network: String,
+    },
 }

@@ -1,13 +1,18 @@
 //! The listeners of the Kafka brokers in a compose file.
 
+use super::compose_file::ServiceNetworks;
 use super::job_fault::KafkaMistake;
+use super::process_variables::{Variable, read_variables};
 use crate::config::masters::is_loopback;
-use crate::config::yaml::document::{Part, documents};
+use crate::config::yaml::document::Part;
 
 /// Each job is searched for each address, so further brokers and listeners do not count.
-const MOST_ENTRIES: usize = 10;
+pub(super) const MOST_ENTRIES: usize = 10;
 
 const DEFAULT_PORT: u16 = 9092;
+
+/// Replaces the variables of Docker Compose in a text, as far as their values are known.
+pub(super) type FillIn<'a> = &'a dyn Fn(&str) -> String;
 
 /// `INTERNAL://kafka:29092`
 #[derive(Debug, Clone)]
@@ -24,27 +29,22 @@ pub struct KafkaBroker {
     /// False if `bound` only repeats `advertised`, as in the images of Confluent.
     names_listeners: bool,
     advertised: Vec<KafkaListener>,
+    pub(super) networks: ServiceNetworks,
 }
 
 impl KafkaBroker {
-    /// The services whose variables show all of their listeners.
-    pub fn all_in(compose_text: &str) -> Vec<Self> {
-        let mut brokers = Vec::new();
-        for (_, document) in documents(compose_text) {
-            let root = document.as_ref().ok().and_then(|document| document.root());
-            let services = root.and_then(|root| root.get("services"));
-            let services = services.into_iter().flat_map(Part::pairs);
-            brokers
-                .extend(services.filter_map(|(name, service)| Self::read(name.text()?, service)));
-        }
-        brokers.truncate(MOST_ENTRIES);
-        brokers
-    }
-
-    fn read(name: &str, service: Part<'_>) -> Option<Self> {
-        let advertised = listeners(variable(service, "ADVERTISED_LISTENERS")?)?;
-        let bound = match variable(service, "LISTENERS") {
-            Some(text) => listeners(text)?,
+    /// `None` unless the variables of the service show all of its listeners.
+    pub(super) fn read(
+        name: &str,
+        service: Part<'_>,
+        networks: ServiceNetworks,
+        fill_in: FillIn<'_>,
+    ) -> Option<Self> {
+        let variables = read_variables(service.get("environment"));
+        let advertised = listeners(variable(&variables, "ADVERTISED_LISTENERS")?, fill_in)?;
+        let bound_text = variable(&variables, "LISTENERS");
+        let bound = match bound_text {
+            Some(text) => listeners(text, fill_in)?,
             None => advertised.clone(),
         };
 
@@ -53,7 +53,8 @@ impl KafkaBroker {
         Some(Self {
             host_names: names.chain([name]).map(str::to_owned).collect(),
             bound,
-            names_listeners: variable(service, "LISTENERS").is_some(),
+            names_listeners: bound_text.is_some(),
+            networks,
             advertised,
         })
     }
@@ -65,15 +66,6 @@ impl KafkaBroker {
 
     pub fn has_name(&self, host: &str) -> bool {
         self.host_names.iter().any(|name| name == host)
-    }
-
-    /// True if fctl knows no reason why another container could not use the broker at `host:port`.
-    pub fn works_at(&self, address: &str) -> bool {
-        let (host, port) = address.split_once(':').unwrap_or_default();
-        self.has_name(host)
-            && port
-                .parse()
-                .is_ok_and(|port| self.mistake_at(port).is_none())
     }
 
     /// Why another container cannot use the broker at this port.
@@ -111,18 +103,18 @@ impl KafkaListener {
 }
 
 /// The value of `KAFKA_NAME`, or of Bitnami's `KAFKA_CFG_NAME`.
-fn variable<'a>(service: Part<'a>, name: &str) -> Option<&'a str> {
-    let environment = service.get("environment")?;
+fn variable<'a>(variables: &[Variable<'a>], name: &str) -> Option<&'a str> {
     ["KAFKA_CFG_", "KAFKA_"].iter().find_map(|prefix| {
-        let name = format!("{prefix}{name}");
-        let mut lines = environment.items().filter_map(Part::text);
-        let in_list = lines.find_map(|line| line.strip_prefix(&name)?.strip_prefix('='));
-        in_list.or_else(|| environment.get(&name)?.text())
+        variables
+            .iter()
+            .rfind(|variable| variable.name.strip_prefix(prefix) == Some(name))?
+            .value
     })
 }
 
-fn listeners(text: &str) -> Option<Vec<KafkaListener>> {
+fn listeners(text: &str, fill_in: FillIn<'_>) -> Option<Vec<KafkaListener>> {
     let listeners = text.split(',').take(MOST_ENTRIES).map(|listener| {
+        let listener = fill_in(listener);
         let (name, address) = listener.trim().split_once("://")?;
         let (host, port) = address.rsplit_once(':')?;
         Some(KafkaListener {

@@ -322,11 +322,18 @@ fn entry(property: &Property, text: &str) -> Entry {
             Span::new(value_start, value_start + value.len()),
         )
     });
+
+    // The rules leave out a value with `${NAME}`.
+    let text = if property.has_variable {
+        value.replacen("$(", "${", 1).replacen(')', "}", 1)
+    } else {
+        value.clone()
+    };
     Entry {
         secret: is_sensitive(key),
         key: key.clone(),
         key_span,
-        raw: Raw::Str(value.clone()),
+        raw: Raw::Str(text),
         value_span,
         origin: Origin::CommandLine,
     }

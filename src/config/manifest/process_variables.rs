@@ -5,7 +5,7 @@ use super::placed_text::PlacedText;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 
-const MOST_VARIABLES: usize = 200;
+pub(super) const MOST_VARIABLES: usize = 200;
 
 pub(super) struct Variable<'a> {
     pub(super) name: &'a str,
@@ -16,6 +16,8 @@ pub(super) struct Variable<'a> {
     pub(super) place: Span,
     /// True for the IP address of the pod.
     pub(super) is_pod_address: bool,
+    /// True if Kubernetes refuses the value, because it is a number or a truth value.
+    pub(super) needs_quotes: bool,
 }
 
 impl Variable<'_> {
@@ -44,6 +46,7 @@ impl Variable<'_> {
             },
             value,
             fault: None,
+            has_variable: false,
         })
     }
 }
@@ -58,6 +61,7 @@ pub(super) fn read_variables(part: Option<Part<'_>>) -> Vec<Variable<'_>> {
             node: value.id(),
             place: value.span(),
             is_pod_address: false,
+            needs_quotes: false,
         })
     });
     let items = part.items().take(MOST_VARIABLES).filter_map(|item| {
@@ -70,6 +74,7 @@ pub(super) fn read_variables(part: Option<Part<'_>>) -> Vec<Variable<'_>> {
                 node: item.id(),
                 place: item.span(),
                 is_pod_address: false,
+                needs_quotes: false,
             });
         }
         let value = item.get("value");
@@ -80,7 +85,8 @@ pub(super) fn read_variables(part: Option<Part<'_>>) -> Vec<Variable<'_>> {
             name: item.get("name")?.text()?,
             value: value.and_then(Part::text),
             node: value.unwrap_or(item).id(),
-            place: value.unwrap_or(item).span(),
+            place: value.or_else(|| item.get("name"))?.span(),
+            needs_quotes: value.is_some_and(|value| value.is_typed() && !value.is_null()),
             is_pod_address: field.is_some_and(|field| field.starts_with("status.podIP")),
         })
     });

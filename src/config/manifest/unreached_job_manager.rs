@@ -39,16 +39,12 @@ fn separate_networks(
     job_manager: &FlinkContainer,
     task_manager: ConfiguredContainer<'_>,
 ) -> Option<ContainerFault> {
-    let called = written_address(task_manager)?;
-    let networks = job_manager.networks.names.as_ref()?;
-    let own_networks = task_manager.container.networks.names.as_ref()?;
-    if called.text != job_manager.name || own_networks.iter().any(|own| networks.contains(own)) {
-        return None;
-    }
-
+    let called = written_address(task_manager).filter(|called| called.text == job_manager.name)?;
     let kind = FaultKind::SeparateNetworks {
         service: called.text,
-        network: networks.first()?.clone(),
+        network: job_manager
+            .networks
+            .missing_in(&task_manager.container.networks)?,
     };
     Some(ContainerFault::new(kind, called.span))
 }
@@ -76,14 +72,25 @@ fn unknown_host(
     let container = task_manager.container;
     let default_image = with_default_values(&container.image.text);
     let is_official = container.is_built || image_maker(&default_image) == Some(ImageMaker::Flink);
-    let uses_address = is_official
-        && task_manager.shows_added_options()
-        && !turns_on_ha(|key| task_manager.option(key));
-    if !uses_address || container.networks.names.is_none() {
+    if !is_official
+        || container.networks.names.is_none()
+        || turns_on_ha(|key| task_manager.option(key))
+    {
         return None;
     }
 
+    // Options that the file does not show can turn high availability on. That does not help if the
+    // JobManager has the same address, because it then announces this name.
     let called = written_address(task_manager)?;
+    let is_address_of_both = written_address(job_manager)
+        .is_some_and(|own| own.text == called.text)
+        && [job_manager.container, container]
+            .into_iter()
+            .all(uses_written_address);
+    if !is_address_of_both && !task_manager.shows_added_options() {
+        return None;
+    }
+
     let mut names = containers.host_names.iter();
     let is_known = names.any(|name| name.eq_ignore_ascii_case(&called.text) || name.contains('$'));
     // XF005 reports two different values of the option.
@@ -98,8 +105,19 @@ fn unknown_host(
     let kind = FaultKind::UnknownHost {
         name: called.text,
         service: job_manager.container.name.clone(),
+        is_address_of_both,
     };
     Some(container.official_fault(kind, called.span))
+}
+
+/// True if the start script can write the address into the configuration.
+fn uses_written_address(container: &FlinkContainer) -> bool {
+    !container.has_other_config
+        && container.variable("FLINK_CONF_DIR").is_none()
+        && !container
+            .arguments
+            .iter()
+            .any(|word| word.text.contains('$'))
 }
 
 /// True for a name that Docker makes from that of a service, such as `shop-jobmanager-1` or

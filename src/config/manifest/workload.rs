@@ -1,6 +1,6 @@
 //! Finds out which process of Flink a container of Kubernetes starts, and with which files.
 
-use super::arguments::{Role, bare_address, read_arguments};
+use super::arguments::{Arguments, Role, bare_address, read_arguments};
 use super::called_script::{arguments_after_preparation, split_line, start_script_arguments};
 use super::image::is_own_tag;
 use super::names::PROPERTIES;
@@ -181,7 +181,9 @@ impl<'a> Pod<'a> {
             variables,
             has_unseen_variables: container.get("envFrom").is_some(),
         };
-        let process = setup.process_of(maker)?;
+        let process = setup
+            .process_of(maker)
+            .or_else(|| setup.process_of_script(maker))?;
         let source = properties_source(container).filter(|_| config_mount.is_none());
         Some(FlinkProcess {
             properties_source: source
@@ -294,12 +296,7 @@ impl ContainerSetup<'_> {
         let start_words = after_preparation.or_else(|| self.start_words())?;
         let (role, arguments) = self.role_and_arguments(&start_words, image_maker)?;
 
-        let mut read = read_arguments(role, arguments);
-        if image_maker == ImageMaker::Bitnami {
-            let variables = self.variables.iter();
-            read.properties
-                .extend(variables.filter_map(Variable::bitnami_property));
-        }
+        let read = self.read_options(role, arguments, image_maker);
         let hides_variables = self.hides_variables();
         let hides_arguments = arguments.iter().any(|word| word.text.starts_with('$'));
         let has_other_directory = self.value_of("FLINK_CONF_DIR").is_some();
@@ -346,6 +343,56 @@ impl ContainerSetup<'_> {
             plugins: None,
             container: None,
         })
+    }
+
+    /// The options in the arguments, and in the variables of Bitnami's image.
+    fn read_options(
+        &self,
+        role: Role,
+        arguments: &[PlacedText],
+        image_maker: ImageMaker,
+    ) -> Arguments {
+        let mut read = read_arguments(role, arguments);
+        for property in &mut read.properties {
+            let variable = property
+                .value
+                .split_once("$(")
+                .and_then(|(_, rest)| rest.split_once(')'));
+            property.has_variable = variable.is_some_and(|(name, _)| {
+                // The rules about addresses know `$(POD_IP)`.
+                self.variable(name)
+                    .map_or(self.has_unseen_variables, |variable| {
+                        !variable.is_pod_address
+                    })
+            });
+        }
+
+        if image_maker == ImageMaker::Bitnami {
+            read.properties
+                .extend(self.variables.iter().filter_map(Variable::bitnami_property));
+        }
+        read
+    }
+
+    /// The process of `taskmanager.sh start-foreground -Dkey=value`. Only its arguments are known.
+    /// MA017 reports variables for the start script, which does not run.
+    fn process_of_script(&self, image_maker: ImageMaker) -> Option<FlinkProcess> {
+        let without_variables = ContainerSetup {
+            image: self.image,
+            entrypoint: Vec::new(),
+            arguments: start_script_arguments(&[&self.entrypoint[..], &self.arguments].concat())?,
+            variables: Vec::new(),
+            has_unseen_variables: true,
+        };
+        let process = without_variables.process_of(image_maker)?;
+
+        (!process.properties.is_empty() && self.variable(PROPERTIES).is_none()).then_some(
+            FlinkProcess {
+                config_source: ConfigSource::Unseen,
+                calls_itself: false,
+                ..process
+            },
+        )
     }
 
     /// Splits what the start script of the image gets.

@@ -1,0 +1,117 @@
+//! Addresses of Kafka in lists and variables, and brokers in other networks (MA028).
+
+use crate::complete_help::help;
+use crate::hidden_faults::cluster;
+use expect_test::expect;
+
+const LISTENERS: &str = "KAFKA_ADVERTISED_LISTENERS: 'IN://kafka:29092,OUT://localhost:9092'";
+const FROM_VARIABLE: &str = "servers = os.getenv('KAFKA_BROKERS', 'kafka:9092')";
+
+/// The broker is the last service, so that a test can add lines to it.
+fn compose(for_flink: &str) -> String {
+    let flink = cluster(&format!("volumes: [./job.py:/job.py]\n{for_flink}"));
+    format!("{flink}  kafka:\n    image: kafka\n    environment: {{{LISTENERS}}}\n")
+}
+
+fn check(compose: &str, code: &str, others: &[(&str, &str)]) -> String {
+    let job = format!("from pyflink.datastream.connectors import kafka\n{code}\n");
+    help(
+        "MA028",
+        &[&[("compose.yaml", compose), ("job.py", &job)], others].concat(),
+    )
+}
+
+#[test]
+fn a_list_fails_only_if_all_of_its_addresses_fail() {
+    let with_list = |list| check(&compose(""), &format!("brokers = '{list}'"), &[]);
+
+    expect!["write kafka:29092 in the job"].assert_eq(&with_list("one:9092,two:9092"));
+    assert_eq!(with_list("one:9092, kafka:29092"), "");
+    assert_eq!(with_list("one:9092,broker.example:9092"), "");
+}
+
+#[test]
+fn a_variable_has_the_value_of_the_service_or_the_default() {
+    let with_value = |value| compose(&format!("environment: {{KAFKA_BROKERS: '{value}'}}"));
+
+    expect![
+        "set KAFKA_BROKERS to kafka:29092 in `environment` of the service that submits the job"
+    ]
+    .assert_eq(&check(&compose(""), FROM_VARIABLE, &[]));
+    assert_ne!(
+        check(
+            &with_value("kafka:9092"),
+            "servers = os.environ['KAFKA_BROKERS']",
+            &[]
+        ),
+        ""
+    );
+    assert_eq!(check(&with_value("kafka:29092"), FROM_VARIABLE, &[]), "");
+    assert_eq!(check(&with_value("${BROKERS}"), FROM_VARIABLE, &[]), "");
+}
+
+#[test]
+fn something_else_can_set_the_variable() {
+    let client =
+        compose("") + "  client:\n    image: own\n    environment: [KAFKA_BROKERS=kafka:29092]\n";
+    let script = (
+        "submit.sh",
+        "docker exec -e KAFKA_BROKERS=kafka:29092 jobmanager flink run -py /job.py",
+    );
+
+    assert_eq!(check(&client, FROM_VARIABLE, &[]), "");
+    assert_eq!(check(&compose("env_file: site"), FROM_VARIABLE, &[]), "");
+    for file in [
+        script,
+        (".env", "KAFKA_BROKERS=kafka:29092"),
+        ("client/Dockerfile", "ENV KAFKA_BROKERS kafka:29092"),
+    ] {
+        assert_eq!(check(&compose(""), FROM_VARIABLE, &[file]), "", "{file:?}");
+    }
+    assert_eq!(
+        check(&compose(""), &FROM_VARIABLE.replace("= ", "= own or "), &[]),
+        ""
+    );
+    assert_eq!(
+        check(
+            &compose(""),
+            &format!("load_dotenv()\n{FROM_VARIABLE}"),
+            &[]
+        ),
+        ""
+    );
+}
+
+#[test]
+fn another_variable_does_not_hide_a_fixed_address() {
+    let code = "topic = os.getenv('TOPIC')\nbuilder.set_bootstrap_servers('kafka:9092')";
+    assert_ne!(check(&compose(""), code, &[]), "");
+}
+
+#[test]
+fn a_listener_can_have_a_variable() {
+    let compose = compose("").replace("localhost", "${HOST_IP:-127.0.0.1}");
+    let with_file = |file| check(&compose, "brokers = 'kafka:9092'", &[file]);
+
+    assert_ne!(with_file((".env", "")), "");
+    assert_eq!(with_file((".env", "HOST_IP=192.0.2.1")), "");
+    assert_eq!(with_file(("Makefile", "export HOST_IP ?= 192.0.2.1")), "");
+}
+
+#[test]
+fn a_broker_needs_a_network_in_common() {
+    let with_networks = |line| {
+        let compose = compose(line) + "    networks: [back]\nnetworks: {back: {name: shop-back}}\n";
+        check(&compose, "brokers = 'kafka:29092'", &[])
+    };
+
+    expect!["add `back` to `networks` of each service of Flink; a new list needs `default`, too"]
+        .assert_eq(&with_networks(""));
+    assert_eq!(with_networks("networks: [default, back]"), "");
+}
+
+#[test]
+fn the_job_manager_can_have_a_script_of_its_own() {
+    let compose = compose("").replace("command: jobmanager", "command: /own.sh");
+    assert_ne!(check(&compose, "brokers = 'kafka:9092'", &[]), "");
+}
