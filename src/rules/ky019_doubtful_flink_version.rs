@@ -20,7 +20,7 @@ In a FlinkDeployment, `flinkVersion` must be the version of the image. This is c
 the tag of another image can be a version of its own. Without a version, as in `flink:latest`, such an image is the newest
 Flink. Operators from 1.7 on refuse `v1_13` and `v1_14`. That is only an info if the image has this version, too, or if a
 script or README around the file installs an older operator. A newer image of Flink 1, or of Flink 2 after `v2_0`, is an info
-for a session cluster. For an image that the project builds, the base in its Dockerfile counts.
+unless `upgradeMode` is `last-state`. For an image that the project builds, the base in its Dockerfile counts.
 
 In other manifests and in compose files, the rule compares JobManager and TaskManager, if their images are the Flink project's. A
 TaskManager does not register if only one of the two has Flink 1.18 or later, or if only one has Flink 2.
@@ -32,7 +32,7 @@ reports memory sizes that the old version does not read: `jobmanager.memory.proc
 ## Why it matters
 The Flink Kubernetes operator writes the configuration for the version in `flinkVersion`. For `v1_20`, this is
 `flink-conf.yaml`, which Flink 2 does not read: the cluster starts without any of the options. If `flinkVersion` stays the
-same when the image changes, the operator does not notice the upgrade, and does not make the savepoint that it needs.
+same when the image changes, the operator does not notice the upgrade, and with `last-state` it makes no savepoint.
 
 Without a size that it knows, an old Flink leaves the heap to the JVM, which takes a quarter of the memory.
 
@@ -346,7 +346,9 @@ fn mismatch(
             Severity::Warning,
             "this Flink does not read the name of the image, and starts TaskManagers with its default image",
         )
-    } else if declared < image && !object.has_job {
+    } else if declared < image && object.meant_upgrade_mode() != Some("last-state") {
+        // In the other modes, the version does not decide about a savepoint
+        // (`AbstractJobReconciler`).
         (
             Severity::Info,
             "the operator writes the options of an older version",

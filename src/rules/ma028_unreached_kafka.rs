@@ -13,7 +13,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 The addresses of Kafka in the jobs around a compose file. The rule reports the first job that calls one of these:
 
-- a broker of the file, at a port for which `KAFKA_ADVERTISED_LISTENERS` names `localhost`, or at which it does not listen;
+- a broker of the file, at a port for which `KAFKA_ADVERTISED_LISTENERS` names `localhost`, or at which it does not listen
+  (for the image `wurstmeister/kafka`, `KAFKA_ADVERTISED_HOST_NAME` counts, too);
 - a broker that has no network in common with the TaskManager;
 - a name that no service has;
 - `localhost`, if a command submits this job in a container. Other jobs can be meant for the developer's machine.

@@ -115,3 +115,17 @@ fn the_job_manager_can_have_a_script_of_its_own() {
     let compose = compose("").replace("command: jobmanager", "command: /own.sh");
     assert_ne!(check(&compose, "brokers = 'kafka:9092'", &[]), "");
 }
+
+#[test]
+fn an_old_broker_can_advertise_a_host_name() {
+    let with = |image, host| {
+        let compose = compose("")
+            .replace("image: kafka", &format!("image: {image}/kafka"))
+            .replace(LISTENERS, &format!("KAFKA_ADVERTISED_HOST_NAME: {host}"));
+        check(&compose, "brokers = 'kafka:9092'", &[])
+    };
+
+    assert_ne!(with("wurstmeister", "localhost"), "");
+    assert_eq!(with("wurstmeister", "kafka"), "");
+    assert_eq!(with("apache", "localhost"), "");
+}

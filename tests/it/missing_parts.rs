@@ -271,7 +271,7 @@ fn the_documentation_has_a_job_manager_for_each_mode() {
 }
 
 #[test]
-fn a_session_cluster_makes_no_savepoint_for_an_upgrade() {
+fn only_last_state_loses_its_savepoint_with_a_newer_image() {
     let check = |job: &str| {
         in_manifest(
             "KY019",
@@ -279,7 +279,9 @@ fn a_session_cluster_makes_no_savepoint_for_an_upgrade() {
         )
     };
     assert_eq!(check(""), ["info"]);
-    assert_eq!(check("job: {jarURI: 'local:///a.jar'}"), ["warning"]);
+    assert_eq!(check("job: {jarURI: 'local:///a.jar'}"), ["info"]);
+    assert_eq!(check("job: {upgradeMode: savepoint}"), ["info"]);
+    assert_eq!(check("job: {upgradeMode: last-state}"), ["warning"]);
 }
 
 #[test]

@@ -41,7 +41,10 @@ impl KafkaBroker {
         fill_in: FillIn<'_>,
     ) -> Option<Self> {
         let variables = read_variables(service.get("environment"));
-        let advertised = listeners(variable(&variables, "ADVERTISED_LISTENERS")?, fill_in)?;
+        let advertised = match variable(&variables, "ADVERTISED_LISTENERS") {
+            Some(text) => listeners(text, fill_in)?,
+            None => listeners(&listener_of_host_name(service, &variables)?, fill_in)?,
+        };
         let bound_text = variable(&variables, "LISTENERS");
         let bound = match bound_text {
             Some(text) => listeners(text, fill_in)?,
@@ -100,6 +103,26 @@ impl KafkaListener {
     fn address(&self) -> String {
         format!("{}:{}", self.host, self.port)
     }
+}
+
+/// `PLAINTEXT://localhost:9092` for `KAFKA_ADVERTISED_HOST_NAME: localhost`. Kafka reads this
+/// option up to version 2.8, which is also the last one of the image `wurstmeister/kafka`.
+fn listener_of_host_name(service: Part<'_>, variables: &[Variable<'_>]) -> Option<String> {
+    let host = variable(variables, "ADVERTISED_HOST_NAME")?;
+    let port = variable(variables, "PORT")
+        .map_or(Ok(DEFAULT_PORT), str::parse)
+        .ok()?;
+
+    let is_only_listener = service
+        .get("image")?
+        .text()?
+        .starts_with("wurstmeister/kafka")
+        && service.get("env_file").is_none()
+        && variables
+            .iter()
+            .all(|variable| !variable.name.contains("LISTENER"))
+        && variable(variables, "ADVERTISED_PORT").is_none_or(|text| text.parse() == Ok(port));
+    is_only_listener.then(|| format!("PLAINTEXT://{host}:{port}"))
 }
 
 /// The value of `KAFKA_NAME`, or of Bitnami's `KAFKA_CFG_NAME`.
