@@ -276,3 +276,17 @@ fn a_job_for_flink_1_fails_on_each_image_of_flink_2() {
     assert_eq!(check(&compose("2.0.0"), "2.0.0", ""), NONE);
     assert_eq!(check(&compose("2.0.0"), "${revision}", ""), NONE);
 }
+
+#[test]
+fn a_local_job_needs_no_task_manager() {
+    let check = |target| {
+        let compose = format!(
+            "services:\n  boss:\n    image: flink:1.18.1\n    \
+             command: bash -c '/docker-entrypoint.sh jobmanager & flink run -t {target} a.jar'\n"
+        );
+        in_compose("MA022", &compose, &[])
+    };
+
+    assert_eq!(check("remote"), ["warning"]);
+    assert_eq!(check("local"), NONE);
+}

@@ -103,8 +103,9 @@ fn without_later_commands(line: &str) -> &str {
     let mut programs = later
         .split([';', '&', '|', '\n'])
         .filter_map(|command| command.split_whitespace().next());
-    if programs.all(|program| LATER_PROGRAMS.contains(&file_name(program))) && !later.contains('>')
-    {
+    // A redirection can change the configuration, and a local job has a cluster of its own.
+    let does_more = contains_any(later, &[">", "-t local", "target local", "target=local"]);
+    if programs.all(|program| LATER_PROGRAMS.contains(&file_name(program))) && !does_more {
         &line[..line.len() - later.len() - 1]
     } else {
         line

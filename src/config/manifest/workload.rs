@@ -375,7 +375,7 @@ impl ContainerSetup<'_> {
     }
 
     /// The process of `taskmanager.sh start-foreground -Dkey=value`. Only its arguments are known.
-    /// MA017 reports variables for the start script, which does not run.
+    /// XF006 reports variables for the start script, which does not run.
     fn process_of_script(&self, image_maker: ImageMaker) -> Option<FlinkProcess> {
         let without_variables = ContainerSetup {
             image: self.image,
