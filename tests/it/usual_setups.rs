@@ -290,3 +290,27 @@ fn a_local_job_needs_no_task_manager() {
     assert_eq!(check("remote"), ["warning"]);
     assert_eq!(check("local"), NONE);
 }
+
+#[test]
+fn a_copied_script_that_does_not_run_allows_no_pip() {
+    let report = |step: &str| {
+        let dockerfile = format!(
+            "FROM flink:2.2.0\nUSER root\nCOPY start.sh /start.sh\n{step}\nRUN set -ex; apt-get update; apt-get install -y python3-pip\nRUN pip install apache-flink==2.2.0\n"
+        );
+        let directory = repository(&[("Dockerfile", &dockerfile)]);
+        crate::support::fctl(["validate", "Dockerfile"])
+            .dir(directory.path())
+            .run()
+            .stdout
+    };
+
+    for text in [
+        "pip refuses",
+        "set -ex; apt-get update;",
+        "install apache-flink==2.2.0",
+    ] {
+        assert!(report("").contains(text), "{text}");
+    }
+    assert!(!report("RUN run-parts /").contains("pip refuses"));
+    assert!(!report("RUN /start.sh").contains("pip refuses"));
+}

@@ -86,9 +86,18 @@ pub(super) fn managed_python(image: &BuiltImage, base: &ImageVersion) -> Option<
     let (of_apt, others): (Vec<&String>, Vec<_>) =
         earlier.partition(|step| apt_command(step).is_some());
 
+    // A step that runs a script has its name, unless it runs a whole directory or the copy renames
+    // the script.
+    let may_run_directory = others
+        .iter()
+        .any(|step| contains_any(step, &["for ", "run-parts", "sh "]));
     let paths = image
         .copies
         .iter()
+        .filter(|copy| {
+            let keeps_ending = copy.target.ends_with(".sh") || copy.target.ends_with(['.', '/']);
+            may_run_directory || !copy.source.ends_with(".sh") || !keeps_ending
+        })
         .flat_map(|copy| [&copy.source, &copy.target]);
     let may_allow_it = |text: &String| {
         text.is_empty()
