@@ -24,6 +24,8 @@ is only one JobManager, and none of them has a shared volume at the directory.
 
 The finding is an info if no job of the repository turns checkpoints on, or if their interval is commented out.
 
+Two different PersistentVolumeClaims count as two volumes.
+
 ## Why it matters
 TaskManagers write the state, and the JobManager writes the list of its files. If they write to different disks, no
 checkpoint or savepoint is complete in one place. After a failure, the job cannot be restored.

@@ -1,8 +1,8 @@
 //! HA021: several JobManagers without high availability.
 
 use super::keys::ha_lines_text;
-use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FlinkProcess, Object, Role};
+use super::{Check, Findings, Rule, Subject, workloads};
+use crate::config::manifest::{FlinkProcess, Object, PodFault, Role, WorkloadFault};
 use crate::flink::ha::HaMode;
 use crate::report::Severity;
 
@@ -14,7 +14,8 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 `spec.jobManager.replicas` of a FlinkDeployment is above 1 while high availability is off. The same for the `replicas` of
-a Deployment, of a StatefulSet or of a service in a compose file whose containers start a JobManager.
+a Deployment, of a StatefulSet or of a service in a compose file whose containers start a JobManager. For a pod whose image
+the project builds without further options, this is a warning.
 
 ## Why it matters
 Without an election, each of the JobManagers leads. A TaskManager registers at one of them, and a client sees the jobs of
@@ -48,7 +49,37 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     } else if let Some(process) = subject.target.started.known_job_manager() {
         let place = subject.target.started.other_file_text();
         check_process(process, &place, findings);
+    } else {
+        check_pods(subject, findings);
     }
+}
+
+/// Checks a pod that has no options, or an image that the project builds.
+fn check_pods(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for (fault, kind) in workloads::faults(subject) {
+        if let WorkloadFault::Pod {
+            fault: PodFault::Replicas { count, role },
+            own_image,
+        } = kind
+        {
+            findings
+                .at(
+                    workloads::pod_severity(own_image.as_ref()),
+                    fault.place,
+                    message_text(*count, *role),
+                )
+                .help("start one JobManager, or turn high availability on");
+        }
+    }
+}
+
+fn message_text(count: u64, role: Role) -> String {
+    let consequence = if role == Role::Application {
+        "each of them runs the job"
+    } else {
+        "each of them leads a cluster of its own"
+    };
+    format!("{count} JobManagers need high availability, which is off: {consequence}")
 }
 
 fn check_deployment(subject: &Subject<'_>, object: &Object, findings: &mut Findings<'_>) {
@@ -82,13 +113,7 @@ fn check_process(process: &FlinkProcess, place: &str, findings: &mut Findings<'_
         return;
     };
 
-    let consequence = if process.role == Role::Application {
-        "each of them runs the job"
-    } else {
-        "each of them leads a cluster of its own"
-    };
-    let message =
-        format!("{count} JobManagers need high availability, which is off: {consequence}");
+    let message = message_text(count, process.role);
     findings
         .at(Severity::Error, replicas.span, message)
         .help(format!(

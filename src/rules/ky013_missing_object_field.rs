@@ -24,6 +24,9 @@ file in the ConfigMap is indented too far, it becomes a part of the file above i
 that a pod of Flink mounts, unless a script of the project adds the key with `--from-file`. A `subPath` must be a key of
 the ConfigMap, or one of the volume's `items`: Kubernetes mounts an empty directory for any other.
 
+It is a warning if a pod mounts its configuration from a ConfigMap that nothing in the project creates, while one with
+another name stands beside it.
+
 An object that lacks several of these is only a part of another one, for example a patch for Kustomize. It is not
 checked. Neither is a file that a program of the project names and fills in, if a recursive search finds that program.
 
@@ -70,6 +73,7 @@ struct Missing {
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     super::workloads::report_missing_files(subject, findings);
+    super::workloads::report_missing_config_map(subject, findings);
 
     check_config_map(subject, findings);
     let Some(object) = subject.flink_deployment() else {

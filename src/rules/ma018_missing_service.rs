@@ -21,6 +21,8 @@ In Kubernetes, this must be the name of a Service that
 - in a session cluster, has the port `blob.server.port`, from which the TaskManagers load the jars of the jobs. It is
   6124 in the images. In a mounted configuration, it is random if it is not set.
 
+The `targetPort` of both must be the same number, or the name of that port in the pod of the JobManager.
+
 A Service with `clusterIP: None` needs no ports. With another image than Flink's own, the namespace in an argument
 `jobmanager.rpc.address=HOST` without `-D` is checked, too. A wrong namespace is a warning.
 
@@ -75,6 +77,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let only_jars = matches!(
             service_fault,
             ServiceFault::RandomBlobPort { .. }
+                | ServiceFault::WrongTarget {
+                    is_rpc_port: false,
+                    ..
+                }
                 | ServiceFault::MissingPorts {
                     has_rpc_port: true,
                     ..
@@ -134,17 +140,30 @@ fn message_text(fault: &ServiceFault) -> String {
             ports,
             has_rpc_port,
         } => {
-            let effect = if *has_rpc_port {
-                "the TaskManagers cannot load the jars of jobs"
-            } else {
-                "no TaskManager registers"
-            };
+            let effect = effect_text(!has_rpc_port);
             let ports = ports_text(ports);
             format!("the Service {service} lacks {ports} of the JobManager: {effect}")
         }
+        ServiceFault::WrongTarget {
+            service,
+            port,
+            target,
+            is_rpc_port,
+        } => format!(
+            "the Service {service} sends port {port} to `{target}`, which is not port {port} of the JobManager: {}",
+            effect_text(*is_rpc_port)
+        ),
         ServiceFault::RandomBlobPort { service, .. } => format!(
             "`blob.server.port` is not set, and the Service {service} cannot lead to a random port: the TaskManagers cannot load the jars of jobs"
         ),
+    }
+}
+
+const fn effect_text(is_rpc_port: bool) -> &'static str {
+    if is_rpc_port {
+        "no TaskManager registers"
+    } else {
+        "the TaskManagers cannot load the jars of jobs"
     }
 }
 
@@ -172,6 +191,7 @@ fn help_text(subject: &Subject<'_>, fault: &ServiceFault) -> String {
         ServiceFault::MissingPorts { ports, .. } => {
             format!("add {} to the Service; each of its ports needs a `name`", ports_text(ports))
         }
+        ServiceFault::WrongTarget { port, .. } => format!("write `targetPort: {port}` for this port"),
         ServiceFault::RandomBlobPort { has_port: true, .. } => {
             "set `blob.server.port: 6124`".to_owned()
         }

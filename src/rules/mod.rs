@@ -154,6 +154,7 @@ mod ma026_unstartable_job;
 mod ma027_failing_dockerfile;
 mod ma028_unreached_kafka;
 mod ma029_too_few_slots;
+mod ma030_restricted_container;
 mod merged_findings;
 mod misread;
 pub mod mitigations;

@@ -15,6 +15,15 @@ pub(super) fn faults<'a>(
     })
 }
 
+/// An image in a registry can be from another Dockerfile than the project's.
+pub(super) const fn pod_severity(own_image: Option<&String>) -> Severity {
+    if own_image.is_some() {
+        Severity::Warning
+    } else {
+        Severity::Error
+    }
+}
+
 /// KY009
 pub(super) fn report_refused_values(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for (fault, kind) in faults(subject) {
@@ -90,6 +99,22 @@ pub(super) fn report_missing_files(subject: &Subject<'_>, findings: &mut Finding
         findings
             .at(Severity::Error, fault.place, message)
             .help(help);
+    }
+}
+
+/// KY013. A ConfigMap can come from another repository.
+pub(super) fn report_missing_config_map(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for (fault, kind) in faults(subject) {
+        if let WorkloadFault::MissingConfigMap { wanted, existing } = kind {
+            let message = format!(
+                "nothing in this project creates the ConfigMap `{wanted}`: without it, Flink does not start in this pod"
+            );
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .help(format!(
+                    "write `{existing}` instead of `{wanted}` in the pod, or create the ConfigMap"
+                ));
+        }
     }
 }
 

@@ -71,6 +71,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             // The text of a one-line `FLINK_PROPERTIES` is the value of its first option.
             if entry.text().contains(": ") {
                 "write each option on a line of its own".to_owned()
+            } else if subject.target.object.is_some() {
+                format!(
+                    "set `{}` to the name of the JobManager's Service in both",
+                    entry.key
+                )
             } else {
                 format!("write `{}: {address}`", entry.key)
             },

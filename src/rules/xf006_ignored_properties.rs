@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Origin;
-use crate::config::manifest::{ConfigSource, FaultKind, OptionPlace};
+use crate::config::manifest::{ConfigSource, FaultKind, OptionPlace, PodFault, WorkloadFault};
 use crate::report::Severity;
 use crate::words::counted;
 
@@ -31,6 +31,8 @@ pub(super) static RULE: Rule = Rule {
   the repository turns checkpoints on. A job takes this option from its client. Tried with Flink 1.12 and 2.3.
 
 A variable that only repeats what the mounted file sets is not reported.
+
+On Kubernetes, the rule reports a number of slots that only the pod of the JobManager has.
 
 ## Why it matters
 The start script of the image writes these lines into the configuration file. Files of a ConfigMap cannot be written, so
@@ -165,18 +167,27 @@ fn variable_message(fault: &FaultKind) -> Option<VariableMessage> {
                 format!("set `{option}` in FLINK_PROPERTIES")
             },
         ),
-        FaultKind::WrongContainer { option, service } => (
-            format!(
-                "the TaskManager {service} does not get `{option}`: only the JobManager has this line"
-            ),
-            format!("write this line into FLINK_PROPERTIES of {service}, too"),
-        ),
+        FaultKind::WrongContainer { option, service } => wrong_container_texts(option, service),
+        FaultKind::Workload(WorkloadFault::Pod {
+            fault: PodFault::SlotsOfJobManager { task_manager },
+            ..
+        }) => wrong_container_texts("taskmanager.numberOfTaskSlots", task_manager),
         FaultKind::StrategyOfTaskManager { service } => return Some(strategy_message(service)),
         FaultKind::ClientWithoutInterval { client } => return Some(interval_message(client)),
         FaultKind::HeapInVariable { variable } => return Some(heap_message(variable)),
         _ => return None,
     };
     Some(VariableMessage { message, help })
+}
+
+/// The message and the help.
+fn wrong_container_texts(option: &str, task_manager: &str) -> (String, String) {
+    (
+        format!(
+            "the TaskManager {task_manager} does not get `{option}`: only the JobManager has this line"
+        ),
+        format!("write this line into FLINK_PROPERTIES of {task_manager}, too"),
+    )
 }
 
 fn strategy_message(job_manager: &str) -> VariableMessage {

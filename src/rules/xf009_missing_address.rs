@@ -1,7 +1,10 @@
 //! XF009: a TaskManager or a client has no address of its JobManager, or a wrong one.
 
-use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{ConfigSource, FaultKind, FlinkProcess, ImageMaker, JobClient};
+use super::{Check, Findings, Rule, Subject, workloads};
+use crate::config::manifest::{
+    AddressMistake, ConfigSource, FaultKind, FlinkProcess, ImageMaker, JobClient, PodFault,
+    WorkloadFault, host_of_url,
+};
 use crate::flink::target::FileRole;
 use crate::report::Severity;
 
@@ -26,6 +29,13 @@ The rule is silent about both if a network is external, or if the file is merged
 configuration, it reports an unknown name only if the JobManager has that address, too.
 A TaskManager with `network_mode: host` cannot resolve the name of a service. That is a warning,
 because the host can know the name.
+
+On Kubernetes, the JobManager must have exactly the name and the port with which the TaskManagers call its Service:
+`orders` and `orders.shop.svc` are different addresses. For an image that the project builds `FROM flink`, the findings about
+pods are warnings. If the JobManager has high availability, its TaskManagers need it, too.
+
+In any configuration, the address cannot contain a scheme or a port. That is a warning if fctl sees no container for it.
+A TaskManager cannot have `localhost` in `JOB_MANAGER_RPC_ADDRESS`.
 
 A ConfigMap that a TaskManager mounts must have the address itself: the start script cannot write into it.
 
@@ -71,6 +81,84 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_clients(subject, findings);
     check_config_map(subject, findings);
     check_containers(subject, findings);
+    check_pods(subject, findings);
+    check_option(subject, findings);
+}
+
+/// Reports a scheme or a port in `jobmanager.rpc.address`.
+fn check_option(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    // YARN, Flink's own deployment on Kubernetes and the operator replace the address.
+    let target = subject.config.get("execution.target");
+    let is_replaced = subject.flink_deployment().is_some()
+        || target.is_some_and(|entry| entry.text().trim() != "remote");
+    let entry = subject.config.get("jobmanager.rpc.address");
+    let Some(entry) = entry.filter(|_| !is_replaced && uses_addresses(subject)) else {
+        return;
+    };
+
+    if let Some(host) = host_of_url(entry.text().trim()) {
+        let severity = if subject.target.started.processes.is_empty() {
+            Severity::Warning
+        } else {
+            Severity::Error
+        };
+        let (message, help) = message_and_help(&AddressMistake::NoHost {
+            host: host.to_owned(),
+        });
+        findings.value(severity, entry, message).help(help);
+    }
+}
+
+fn check_pods(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for (fault, kind) in workloads::faults(subject) {
+        let WorkloadFault::Pod {
+            fault: PodFault::Address(mistake),
+            own_image,
+        } = kind
+        else {
+            continue;
+        };
+
+        let severity = workloads::pod_severity(own_image.as_ref());
+        let (message, help) = message_and_help(mistake);
+        findings
+            .at(severity, fault.place, message)
+            .key("jobmanager.rpc.address")
+            .help(help);
+    }
+}
+
+fn message_and_help(mistake: &AddressMistake) -> (String, String) {
+    match mistake {
+        AddressMistake::CallsItself => (
+            "this TaskManager looks for the JobManager in its own container: it never registers".to_owned(),
+            "set JOB_MANAGER_RPC_ADDRESS to the name of the JobManager's service, for JobManager and TaskManagers".to_owned(),
+        ),
+        AddressMistake::NoHost { host } => (
+            "the address of the JobManager must be a host without scheme and port: no TaskManager registers".to_owned(),
+            format!("write `{host}`"),
+        ),
+        AddressMistake::Nameless { called } => (
+            format!("this JobManager does not know its name, and ignores TaskManagers that call {called}: none of them registers"),
+            format!("set JOB_MANAGER_RPC_ADDRESS to {called} here, too"),
+        ),
+        AddressMistake::OtherHost { own, called } => (
+            format!("the JobManager takes `{own}` for its address: it then ignores the TaskManagers, which call `{called}`"),
+            format!("write `{called}`"),
+        ),
+        AddressMistake::PodAddress { called } => (
+            format!("the JobManager takes the IP address of its pod for its own: it then ignores the TaskManagers, which call `{called}`"),
+            format!("write `{called}` as a fixed value: only high availability needs the address of the pod"),
+        ),
+        AddressMistake::OnlyOwnHa => (
+            "this JobManager has high availability, and its TaskManagers do not: none of them registers".to_owned(),
+            "give the TaskManagers the same options for high availability, including the cluster-id".to_owned(),
+        ),
+        AddressMistake::OtherPort { own, called } => (
+            format!("the JobManager has port {own}, and the TaskManagers call port {called}: none of them registers"),
+            format!("set `jobmanager.rpc.port: {called}` for the JobManager, too"),
+        ),
+    }
 }
 
 fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
@@ -88,10 +176,10 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 format!("the JobManager takes {action} for its address: no TaskManager registers"),
                 format!("remove {action}: the start script of the image adds it"),
             ),
-            FaultKind::NamelessJobManager { name } => (
-                format!("this JobManager does not know its name, and ignores TaskManagers that call {name}: none of them registers"),
-                format!("set JOB_MANAGER_RPC_ADDRESS to {name} here, too"),
-            ),
+            FaultKind::NamelessJobManager { name } => {
+                message_and_help(&AddressMistake::Nameless { called: name.clone() })
+            }
+            FaultKind::UnusableAddress(mistake) => message_and_help(mistake),
             FaultKind::UnknownService { name, meant } => (
                 format!("no service is called {name}: the TaskManager never registers"),
                 format!("write {meant}"),
@@ -120,10 +208,8 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 if !is_sure {
                     severity = Severity::Warning;
                 }
-                (
-                    format!("the JobManager takes `{own}` for its address: it then ignores the TaskManagers, which call `{called}`"),
-                    format!("write `{called}`"),
-                )
+                let (own, called) = (own.clone(), called.clone());
+                message_and_help(&AddressMistake::OtherHost { own, called })
             }
             _ => continue,
         };

@@ -81,6 +81,7 @@ mod other_tools;
 mod own_images;
 mod paths;
 mod plain_files;
+mod plain_pods;
 mod pod_specs;
 mod ports_and_images;
 mod project_facts;

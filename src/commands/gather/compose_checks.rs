@@ -138,6 +138,7 @@ fn is_confirmed(
         | FaultKind::MissingAgent { .. }
         | FaultKind::ClientWithoutAddress { .. }
         | FaultKind::NamelessJobManager { .. }
+        | FaultKind::UnusableAddress(_)
         | FaultKind::UnknownService { .. } => !is_merged(),
         _ => !path.is_some_and(|path| repeats_file(file, path, fault)),
     }
@@ -471,6 +472,7 @@ fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultKind) -> boo
         | FaultKind::ClientWithoutAddress { .. }
         | FaultKind::NamelessJobManager { .. }
         | FaultKind::UnknownService { .. }
+        | FaultKind::UnusableAddress(_)
         | FaultKind::UnknownHost { .. } => {
             return derived.is_some_and(DerivedImage::keeps_address);
         }

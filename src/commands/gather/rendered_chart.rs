@@ -321,7 +321,9 @@ const fn is_about_missing_part(kind: &FaultKind) -> bool {
         FaultKind::Workload(fault) => fault.rests_on_missing(),
         FaultKind::Service(fault) => matches!(
             fault,
-            ServiceFault::NoServiceAtAll { .. } | ServiceFault::MissingPorts { .. }
+            ServiceFault::NoServiceAtAll { .. }
+                | ServiceFault::MissingPorts { .. }
+                | ServiceFault::WrongTarget { .. }
         ),
         _ => false,
     }

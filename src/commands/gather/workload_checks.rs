@@ -12,7 +12,7 @@ use super::project_image::base_image;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage};
 use crate::config::manifest::{
-    ContainerFault, DerivedImage, FaultKind, Manifest, ServiceFault, WorkloadFault,
+    ContainerFault, DerivedImage, FaultKind, Manifest, SecurityFault, ServiceFault, WorkloadFault,
     absent_plugins_of_base, contains_any, file_name,
 };
 use crate::io::{Bounds, ConfigFile};
@@ -36,23 +36,14 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
 
     let is_true = |fault: &ContainerFault| match &fault.kind {
         FaultKind::Workload(fault) if !fault.rests_on_missing() => true,
-        FaultKind::Workload(_) | FaultKind::EmptyLib if *is_patch => false,
+        FaultKind::Workload(_) | FaultKind::EmptyLib | FaultKind::NoAddress { service: None }
+            if *is_patch =>
+        {
+            false
+        }
         // The base has the command.
         FaultKind::NothingRuns { command, .. } if command.is_empty() => !*is_patch,
-        FaultKind::Workload(WorkloadFault::MissingKey {
-            config_map, key, ..
-        }) => !project.as_ref().is_some_and(|project| {
-            project.may_add_key(key) || project.has_key_in_template(config_map, key)
-        }),
-        FaultKind::Workload(WorkloadFault::UnusedConfigMap { name, .. }) => project
-            .as_ref()
-            .is_some_and(|project| !project.may_use_config_map(name)),
-        FaultKind::Workload(WorkloadFault::SmallLimitOfOwnImage { image, .. }) => project
-            .as_ref()
-            .is_some_and(|project| project.builds(image, |built| built.keeps_configuration())),
-        FaultKind::Workload(WorkloadFault::NoCommandInOwnImage { image }) => project
-            .as_ref()
-            .is_some_and(|project| project.builds(image, |built| built.has_no_command())),
+        FaultKind::Workload(fault) => is_confirmed(fault, || project.clone()),
         FaultKind::Service(ServiceFault::NoServiceAtAll { called }) => project
             .as_ref()
             .is_some_and(|project| !project.may_create_service(called)),
@@ -70,6 +61,48 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         !(had_faults && inner.started.faults.is_empty() && inner.is_only_for_faults())
             || is_listed(text.file)
     });
+}
+
+/// `read_project` returns `None` if the project is not known.
+fn is_confirmed(fault: &WorkloadFault, read_project: impl Fn() -> Option<Arc<Project>>) -> bool {
+    let shows = |has_property: &dyn Fn(&Project) -> bool| {
+        read_project().is_some_and(|project| has_property(&project))
+    };
+
+    match fault {
+        WorkloadFault::Pod { .. }
+        | WorkloadFault::Security(_)
+        | WorkloadFault::MissingConfigMap { .. }
+            if shows(&Project::may_transform_pods) =>
+        {
+            false
+        }
+        WorkloadFault::MissingKey {
+            config_map, key, ..
+        } => !shows(&|project| {
+            project.may_add_key(key) || project.has_key_in_template(config_map, key)
+        }),
+        WorkloadFault::UnusedConfigMap { name, .. } => {
+            shows(&|project| !project.may_use_config_map(name))
+        }
+        WorkloadFault::MissingConfigMap { wanted, .. } => {
+            shows(&|project| !project.may_create_config_map(wanted))
+        }
+        WorkloadFault::SmallLimitOfOwnImage { image, .. } => {
+            shows(&|project| project.builds(image, |built| built.keeps_configuration()))
+        }
+        WorkloadFault::Pod {
+            own_image: Some(image),
+            ..
+        } => shows(&|project| project.builds(image, |built| built.keeps_address())),
+        WorkloadFault::NoCommandInOwnImage { image } => {
+            shows(&|project| project.builds(image, |built| built.has_no_command()))
+        }
+        WorkloadFault::Security(SecurityFault::RefusedUser | SecurityFault::CannotSwitchUser) => {
+            !shows(&Project::may_assign_users)
+        }
+        _ => true,
+    }
 }
 
 /// Replaces an unchecked fault by what the project's Dockerfiles and jobs show. `None` if they show nothing.
@@ -243,6 +276,39 @@ impl Project {
             // The name can follow a list of `items`.
             let mut following = starts.flat_map(|at| lines[at..].iter().take(30));
             following.any(|line| has_word(line, name))
+        })
+    }
+
+    /// True if a manifest, a generator or a command can create a ConfigMap with this name.
+    fn may_create_config_map(&self, name: &str) -> bool {
+        const COMMANDS: [&str; 4] = ["config_map", "configMapGenerator", " cm ", " configmap "];
+
+        let mut documents = self.texts().flat_map(|text| text.split("\n---"));
+        documents.any(|document| {
+            let has_command = contains_any(document, &COMMANDS);
+            has_command && document.contains('$')
+                || (has_command || document.contains("ConfigMap")) && has_word(document, name)
+        })
+    }
+
+    /// True if kustomize or Flux can change pods in a way that `overlays.rs` does not follow.
+    fn may_transform_pods(&self) -> bool {
+        const FIELDS: [&str; 4] = ["\nreplicas:", "namePrefix", "nameSuffix", "newName"];
+
+        self.files.iter().any(|(path, text)| {
+            path.file_stem().is_some_and(|name| name == "kustomization")
+                && contains_any(text, &FIELDS)
+                || text.contains("fluxcd.io") && contains_any(text, &["images:", "patches"])
+        })
+    }
+
+    /// True if the project mentions a program that adds `runAsUser` to pods.
+    fn may_assign_users(&self) -> bool {
+        self.texts().any(|text| {
+            contains_any(
+                text,
+                &["OpenShift", "Openshift", "openshift", "oc apply", "kyverno"],
+            )
         })
     }
 

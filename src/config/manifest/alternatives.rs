@@ -2,9 +2,9 @@
 //! People keep `jobmanager-ha.yaml` beside `jobmanager.yaml`, and two ConfigMaps with one name.
 
 use super::called_script::file_name;
-use super::config_map_file::turns_on_ha;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::embedded_config::{EmbeddedConfig, Manifest};
+use super::leader_options::turns_on_ha;
 use super::related::{Located, ObjectIndex, Workload};
 use std::sync::Arc;
 

@@ -5,7 +5,7 @@ use super::placed_text::PlacedText;
 use crate::config::secrets::is_sensitive;
 
 /// What a container of Flink runs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Role {
     /// A JobManager that waits for jobs.
     JobManager,

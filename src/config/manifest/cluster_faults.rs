@@ -8,7 +8,7 @@ use super::process::ConfigSource;
 use super::related::config_map_name;
 use super::service::Pod;
 use super::service_fault::VisibleNetwork;
-use super::workload_fault::WorkloadFault;
+use super::workload_fault::{PodFault, WorkloadFault};
 
 /// Options without which a cluster loses state, each with its other names.
 const IMPORTANT_OPTIONS: [&[&str]; 3] = [
@@ -50,6 +50,92 @@ pub(super) fn unused_config_map(
     };
     let place = inner.object.as_ref()?.name.as_ref()?.span;
     Some(ContainerFault::of_workload(fault, place))
+}
+
+/// Reports a pod whose ConfigMap does not exist, if a configuration of Flink with another name is
+/// unused.
+pub(super) fn missing_config_map(
+    pod: &Pod,
+    network: &VisibleNetwork<'_>,
+) -> Option<ContainerFault> {
+    fn config_map_of(pod: &Pod) -> Option<&String> {
+        match &pod.process.as_ref()?.config_source {
+            ConfigSource::ConfigMap(name) => Some(name),
+            _ => None,
+        }
+    }
+
+    let is_in_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c);
+    let wanted = config_map_of(pod).filter(|name| name.chars().all(is_in_name))?;
+    if network
+        .config_maps()
+        .any(|map| map.name.name == *wanted || !map.name.name.chars().all(is_in_name))
+    {
+        return None;
+    }
+
+    let existing = network.config_maps().find(|map| {
+        let is_for_flink = |key: &String| {
+            key == "flink-conf.yaml" || key == "config.yaml" && map.name.name.contains("flink")
+        };
+        // The other role can have the right name.
+        let mut same_role = network.pods().filter(|other| other.role() == pod.role());
+        map.keys.iter().any(is_for_flink)
+            && !map.name.name.contains("operator")
+            && map.name.may_share_namespace(&pod.name)
+            && !same_role.any(|other| config_map_of(other) == Some(&map.name.name))
+    })?;
+    let fault = WorkloadFault::MissingConfigMap {
+        wanted: wanted.clone(),
+        existing: existing.name.name.clone(),
+    };
+    Some(ContainerFault::of_workload(
+        fault,
+        pod.object.name.as_ref()?.span,
+    ))
+}
+
+/// Reports several replicas of a JobManager that has the options of its image.
+pub(super) fn replicas_without_ha(pod: &Pod) -> Option<ContainerFault> {
+    let process = pod.process.as_ref().filter(|_| {
+        pod.is_job_manager() && pod.options.as_ref().is_some_and(|options| !options.has_ha)
+    })?;
+    let count = Some(process.replica_count()).filter(|count| *count > 1)?;
+    Some(pod.fault(
+        PodFault::Replicas {
+            count,
+            role: process.role,
+        },
+        process.replicas.as_ref()?.span,
+    ))
+}
+
+/// Reports a JobManager with a number of slots, if no TaskManager around it has one.
+pub(super) fn slots_of_job_manager(
+    pod: &Pod,
+    network: &VisibleNetwork<'_>,
+) -> Option<ContainerFault> {
+    let slots = pod.options.as_ref()?.slots.as_ref()?;
+    let has_several = slots.text.parse().is_ok_and(|count: u32| count > 1);
+
+    let lacks_slots = |other: &Pod| {
+        other.own_image == pod.own_image
+            && other
+                .options
+                .as_ref()
+                .is_some_and(|options| options.slots.is_none() && !options.has_slots_variable)
+    };
+    let task_managers = || {
+        network
+            .pods()
+            .filter(|other| other.role() == Some(Role::TaskManager))
+    };
+    let task_manager = task_managers().next()?.name.name.clone();
+    (pod.is_job_manager()
+        && has_several
+        && pod.own_image.is_none()
+        && task_managers().all(lacks_slots))
+    .then(|| pod.fault(PodFault::SlotsOfJobManager { task_manager }, slots.span))
 }
 
 /// Reports a TaskManager if each JobManager around it has an image of the Flink project whose version

@@ -404,6 +404,7 @@ fn compose_mount(volume: Part<'_>) -> Option<ProcessMount> {
         let first = parts.next()?;
         let target = parts.next();
         return Some(ProcessMount {
+            claim: None,
             path: target.unwrap_or(first).to_owned(),
             // Without a source, each container gets a volume of its own.
             disk: if target.is_some() {
@@ -416,6 +417,7 @@ fn compose_mount(volume: Part<'_>) -> Option<ProcessMount> {
     // A `tmpfs` has no source, either.
     let has_source = volume.get("source").is_some();
     Some(ProcessMount {
+        claim: None,
         path: volume.get("target")?.text()?.to_owned(),
         disk: if has_source {
             Disk::Shared

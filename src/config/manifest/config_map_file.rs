@@ -1,6 +1,7 @@
 //! The configuration files in ConfigMaps.
 
 use super::embedded_config::{EmbeddedConfig, Form};
+use super::leader_options::turns_on_ha;
 use std::collections::BTreeMap;
 
 /// A configuration file in a ConfigMap.
@@ -31,15 +32,4 @@ impl ConfigMapFile {
         let mut entries = inner.config.entries.iter();
         entries.all(|entry| self.options.get(&entry.key) == Some(&entry.text()))
     }
-}
-
-/// True if an option names a mode of high availability. `value_of` returns the value of an option.
-pub fn turns_on_ha(value_of: impl Fn(&str) -> Option<String>) -> bool {
-    let keys = [
-        "high-availability.type",
-        "high-availability",
-        "recovery.mode",
-    ];
-    let mut modes = keys.into_iter().filter_map(value_of);
-    modes.any(|mode| !mode.trim().eq_ignore_ascii_case("none"))
 }

@@ -55,15 +55,18 @@ pub(super) fn unshared_directory(containers: &[ConfiguredContainer<'_>]) -> Opti
 }
 
 /// Reports a directory that the JobManager of a configuration has on a shared volume, and its
-/// TaskManagers in other files on their own disks.
+/// TaskManagers in other files on their own disks or on another claim.
 pub(super) fn unmounted_directory(
     inner: &EmbeddedConfig,
     network: &VisibleNetwork<'_>,
 ) -> Option<ContainerFault> {
-    // HA007 checks all processes that have one configuration.
-    let [job_manager] = &inner.started.processes[..] else {
-        return None;
-    };
+    let job_manager = inner
+        .started
+        .processes
+        .iter()
+        .find(|process| process.is_job_manager())?;
+    // HA007 checks the own disks of all processes that have one configuration.
+    let has_own_config = inner.started.processes.len() == 1;
     let storages = [
         "state.backend",
         "state.checkpoint-storage",
@@ -71,7 +74,7 @@ pub(super) fn unmounted_directory(
     ];
     let mut storage = storages.iter().filter_map(|key| inner.config.get(key));
     let writes_all_state = storage.any(|entry| entry.text().trim() == "jobmanager");
-    if !job_manager.is_job_manager() || writes_all_state || network.has_own_task_manager() {
+    if writes_all_state || network.has_own_task_manager() {
         return None;
     }
 
@@ -96,7 +99,10 @@ pub(super) fn unmounted_directory(
         // People keep alternatives in one directory, so one TaskManager with the volume is enough.
         let mut processes = task_managers.iter().flat_map(|pod| &pod.process);
         let is_unmounted = job_manager.disk(&path) == Disk::Shared
-            && processes.all(|process| process.disk(&path) == Disk::OfContainer);
+            && processes.all(|process| {
+                has_own_config && process.disk(&path) == Disk::OfContainer
+                    || process.has_other_claim(job_manager, &path)
+            });
 
         let kind = FaultKind::UnsharedDirectory {
             option: option.to_owned(),

@@ -4,7 +4,7 @@ use super::job_fault::{JobCheck, JobFault, JobNeed};
 use super::probe::ClosedPort;
 use super::secret_variable::SecretVariable;
 use super::submission::JobClient;
-use super::workload_fault::WorkloadFault;
+use super::workload_fault::{AddressMistake, WorkloadFault};
 use crate::config::dockerfile::GivenFile;
 use crate::config::source::Span;
 
@@ -268,6 +268,8 @@ pub enum FaultKind {
     Service(ServiceFault),
     /// Something is wrong with an object of Kubernetes that starts Flink.
     Workload(WorkloadFault),
+    /// No TaskManager can use the address that a service of a compose file sets.
+    UnusableAddress(AddressMistake),
     /// Kubernetes does not have this API version of the object any more.
     RemovedApi(&'static str),
     /// A Dockerfile calls apt in an image whose Debian is only in the archive.
@@ -501,6 +503,13 @@ pub enum ServiceFault {
         service: String,
         ports: Vec<u64>,
         has_rpc_port: bool,
+    },
+    /// The Service sends `port` to `target`, which is not that port of the JobManager.
+    WrongTarget {
+        service: String,
+        port: u64,
+        target: String,
+        is_rpc_port: bool,
     },
     /// The JobManager offers its jars on a random port.
     RandomBlobPort { service: String, has_port: bool },

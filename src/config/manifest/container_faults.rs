@@ -5,7 +5,6 @@
 
 use super::build_failure::unpublished_tag;
 use super::client_address::{client_at_rpc_port, clients_without_address};
-use super::config_map_file::turns_on_ha;
 use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_directories::unshared_directory;
 use super::container_fault::{ContainerFault, FaultKind, ImageFault, Refusal};
@@ -18,6 +17,7 @@ use super::flink_container::{FlinkContainer, FlinkContainers};
 use super::java_agent::missing_agent;
 use super::job_fault::JobCheck;
 use super::job_manager_address::address_faults;
+use super::leader_options::turns_on_ha;
 use super::lost_argument::{colon_in_command, lost_argument, option_without_flag};
 use super::object::Object;
 use super::plugin_jar::absent_plugins;

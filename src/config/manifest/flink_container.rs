@@ -15,7 +15,7 @@ use super::port_name::refused_port_name;
 use super::process::{FlinkProcess, ImageMaker};
 use super::process_variables::{MOST_VARIABLES, read_variables};
 use super::workload::{container_image_maker, covers_config, image_maker, list, pod_spec, words};
-use super::workload_refusal::workload_refusals;
+use super::workload_refusal::{kind_of_other_operator, workload_refusals};
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use std::collections::HashSet;
@@ -308,6 +308,7 @@ impl FlinkContainers {
         if object.kind == "FlinkDeployment" {
             self.add_operator_pods(object, part);
         }
+        self.workload_faults.extend(kind_of_other_operator(part));
         let Some(pod) = pod_spec(&object.kind, part) else {
             return;
         };

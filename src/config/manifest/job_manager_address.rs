@@ -3,16 +3,15 @@
 //! The start script of the images writes `JOB_MANAGER_RPC_ADDRESS` into `jobmanager.rpc.address`, and
 //! without that variable the name of the container.
 
-use super::config_map_file::turns_on_ha;
 use super::configured_container::ConfiguredContainer;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::FlinkContainer;
+use super::leader_options::{ADDRESS, ADDRESS_VARIABLE, host_of_url, turns_on_ha};
 use super::placed_text::PlacedText;
+use super::process::FlinkProcess;
+use super::workload_fault::AddressMistake;
 use std::collections::{HashMap, HashSet};
 use strsim::osa_distance;
-
-pub(super) const ADDRESS: &str = "jobmanager.rpc.address";
-const VARIABLE: &str = "JOB_MANAGER_RPC_ADDRESS";
 
 /// JobManagers with different values of these options belong to different clusters.
 const CLUSTER_OPTIONS: [&str; 3] = [
@@ -45,6 +44,15 @@ pub(super) fn address_faults(
     if job_managers.len() > 1 {
         return Vec::new();
     }
+    let unusable: Vec<_> = containers
+        .iter()
+        .copied()
+        .filter_map(unusable_address)
+        .collect();
+    if !unusable.is_empty() {
+        return unusable;
+    }
+
     let task_managers = containers.iter().filter(|c| c.is_task_manager());
     let services: Vec<&str> = job_managers
         .iter()
@@ -87,6 +95,27 @@ pub(super) fn address_faults(
         faults.extend(faults_of_callers.next());
     }
     faults
+}
+
+fn unusable_address(configured: ConfiguredContainer<'_>) -> Option<ContainerFault> {
+    let container = configured.container;
+    let written = written_address(configured)?;
+
+    let mistake = mistake_in_variable(&written.text, container.process.as_ref()?)?;
+    matches!(address(configured), Address::Variable(_))
+        .then(|| container.official_fault(FaultKind::UnusableAddress(mistake), written.span))
+}
+
+/// Checks the value of the image's variable. Rules check the same for the option.
+pub(super) fn mistake_in_variable(address: &str, process: &FlinkProcess) -> Option<AddressMistake> {
+    let host = host_of_url(address);
+    let is_loopback = ["localhost", "127.0.0.1", "0.0.0.0"].contains(&host.unwrap_or(address));
+    if is_loopback && !process.is_job_manager() && process.has_own_localhost {
+        return Some(AddressMistake::CallsItself);
+    }
+    Some(AddressMistake::NoHost {
+        host: host?.to_owned(),
+    })
 }
 
 /// The address of the JobManager that a service sets, and its place. `None` if it has a variable in it.
@@ -194,7 +223,7 @@ fn address(configured: ConfiguredContainer<'_>) -> Address {
     if let Some(address) = configured.option(ADDRESS) {
         return Address::Option(address);
     }
-    if let Some(variable) = container.variable(VARIABLE) {
+    if let Some(variable) = container.variable(ADDRESS_VARIABLE) {
         let value = variable.value.trim();
         return if value.is_empty() {
             Address::Unknown
@@ -237,7 +266,7 @@ fn unknown_service(
         name: name.to_owned(),
         meant: (*meant).to_owned(),
     };
-    Some(container.official_fault(kind, container.variable(VARIABLE)?.place))
+    Some(container.official_fault(kind, container.variable(ADDRESS_VARIABLE)?.place))
 }
 
 /// Reports a JobManager without an address, if TaskManagers call it by a name that Docker gives it.

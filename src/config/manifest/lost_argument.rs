@@ -2,14 +2,13 @@
 //! them.
 
 use super::arguments::{Role, bare_options};
-use super::config_map_file::turns_on_ha;
 use super::configured_container::ConfiguredContainer;
 use super::container_fault::{BareEffect, ContainerFault, FaultKind, LostArgument};
 use super::container_start::ROLES;
 use super::entry_point_options::count_own_arguments;
 use super::flink_container::FlinkContainer;
 use super::image::minor_release;
-use super::job_manager_address::ADDRESS;
+use super::leader_options::{ADDRESS, turns_on_ha};
 use super::option_map::is_option_like;
 use super::placed_text::PlacedText;
 use super::process::ImageMaker;

@@ -53,6 +53,7 @@ mod job_fault;
 mod job_manager_address;
 mod kafka_broker;
 mod kafka_setup;
+mod leader_options;
 mod link_processes;
 mod link_related;
 mod lost_argument;
@@ -72,8 +73,11 @@ mod place;
 mod placed_text;
 mod plain_jars;
 mod plugin_jar;
+mod pod_address;
 mod pod_container;
 mod pod_network;
+mod pod_options;
+mod pod_security;
 mod port_name;
 mod probe;
 mod process;
@@ -113,7 +117,6 @@ pub use client_address::plain_client;
 pub use cluster_faults::rpc_generation;
 pub use common_value::common_value;
 pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services};
-pub use config_map_file::turns_on_ha;
 pub use connector_jars::connector_for_flink_1;
 pub use container_directories::{DIRECTORY_OPTIONS, path_of_file_uri};
 pub use container_fault::{
@@ -133,6 +136,7 @@ pub use is_object::is_object;
 pub use job_fault::{JobCheck, JobFault, JobNeed, KafkaMistake, SlotUse};
 pub use kafka_broker::KafkaBroker;
 pub use kafka_setup::{KafkaClient, KafkaSetup, is_kafka_variable};
+pub use leader_options::{host_of_url, turns_on_ha};
 pub use link_related::{OperatorDefaults, link_related};
 pub use memory_limit::MemoryLimit;
 pub use names::LOG_FILES;
@@ -159,7 +163,7 @@ pub use unread_variables::names_of_size;
 pub use unwritable_directory::{
     HA_DIRECTORY, LOCAL_DIRECTORIES, first_local_directory, ha_path, is_host_directory,
 };
-pub use workload_fault::WorkloadFault;
+pub use workload_fault::{AddressMistake, PodFault, SecurityFault, WorkloadFault};
 
 #[cfg(test)]
 mod tests;

@@ -258,6 +258,7 @@ fn forget_plugins(started: &mut StartedProcesses) {
 fn forget_volumes(started: &mut StartedProcesses) {
     for process in &mut started.processes {
         Arc::make_mut(process).mounts.push(ProcessMount {
+            claim: None,
             path: "/".to_owned(),
             disk: Disk::Shared,
         });

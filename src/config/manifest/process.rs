@@ -47,6 +47,8 @@ pub enum Disk {
 pub(super) struct ProcessMount {
     pub(super) path: String,
     pub(super) disk: Disk,
+    /// The name of the PersistentVolumeClaim.
+    pub(super) claim: Option<String>,
 }
 
 /// The ConfigMap whose `flink-conf.yaml` a container gets as its `FLINK_PROPERTIES`.
@@ -216,13 +218,23 @@ impl FlinkProcess {
 
     /// Finds out which other containers can read the files below `path`.
     pub fn disk(&self, path: &str) -> Disk {
+        self.mount_at(path)
+            .map_or(Disk::OfContainer, |mount| mount.disk)
+    }
+
+    /// True if the two processes have `path` on different PersistentVolumeClaims.
+    pub(super) fn has_other_claim(&self, other: &Self, path: &str) -> bool {
+        let [own, other] = [self, other].map(|process| process.mount_at(path)?.claim.as_ref());
+        own.zip(other).is_some_and(|(own, other)| own != other)
+    }
+
+    fn mount_at(&self, path: &str) -> Option<&ProcessMount> {
         let contains_path = |mount: &&ProcessMount| {
             let rest = path.strip_prefix(mount.path.trim_end_matches('/'));
             rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
         };
         let mounts = self.mounts.iter().filter(contains_path);
-        let nearest = mounts.max_by_key(|mount| mount.path.len());
-        nearest.map_or(Disk::OfContainer, |mount| mount.disk)
+        mounts.max_by_key(|mount| mount.path.len())
     }
 
     /// True if a variable names the place of a volume.

@@ -15,7 +15,8 @@ use crate::config::yaml::document::{Document, Part, documents};
 
 /// Further words of files that can contain a configuration: beginnings of options that nearly every
 /// configuration has, and references to other files.
-const FURTHER_WORDS: [&str; 12] = [
+const FURTHER_WORDS: [&str; 13] = [
+    "flink.apache.org/v1",
     "FlinkSessionJob",
     "image: flink",
     "apache/flink",
@@ -55,6 +56,10 @@ pub fn find(text: &str) -> Manifest {
     if template_reason(text).is_some() || text.contains("#@") {
         manifest.containers.workload_faults.clear();
         manifest.network.config_maps.clear();
+        for pod in &mut manifest.network.pods {
+            pod.options = None;
+            pod.security_faults.clear();
+        }
     }
 
     let unconfigured = std::mem::take(&mut manifest.unconfigured);

@@ -2,13 +2,18 @@
 
 use super::arguments::Role;
 use super::config_map_use::{ConfigMapKeys, NeededKey, needed_keys};
+use super::container_fault::ContainerFault;
 use super::image::ImageVersion;
 use super::names::PROPERTIES;
 use super::object::Object;
 use super::object_name::ObjectName;
 use super::pod_container::variable;
-use super::process::FlinkProcess;
+use super::pod_options::PodOptions;
+use super::pod_security::SecuredContainer;
+use super::process::{FlinkProcess, ImageMaker};
 use super::workload::{WORKLOADS, container_image_maker, list, pod_spec};
+use super::workload_fault::{PodFault, SecurityFault, WorkloadFault};
+use super::workload_fields::all_containers;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use std::collections::BTreeMap;
@@ -29,6 +34,8 @@ pub(super) struct Service {
     selector: Labels,
     /// `None` if the name leads to the pods themselves, with all of their ports.
     ports: Option<Vec<u64>>,
+    /// The `targetPort` of each port that has one.
+    targets: Vec<(u64, String)>,
     /// True if it sends requests to port 8081 of its pods. With the name of a port, it would leave out
     /// the pods that lack it.
     pub(super) leads_to_rest_port: bool,
@@ -51,6 +58,10 @@ impl Service {
             place: object.name.as_ref()?.span,
             selector: labels(spec.get("selector")),
             refusal: refusal(spec),
+            targets: list(spec, "ports")
+                .filter(|_| has_ports)
+                .filter_map(|port| numbered_port(port, "port", "targetPort"))
+                .collect(),
             // A port that fctl cannot read could be the right one.
             ports: if has_ports { numbers.collect() } else { None },
         })
@@ -61,6 +72,21 @@ impl Service {
         self.name.may_share_namespace(&pod.name)
             && !self.selector.is_empty()
             && wanted.all(|(name, value)| pod.labels.get(name) == Some(value))
+    }
+
+    /// The `targetPort` of a port, unless it stands for the same port of the pod.
+    pub(super) fn other_target(&self, port: u64, pod: &Pod) -> Option<&str> {
+        let (_, target) = self.targets.iter().find(|(number, _)| *number == port)?;
+        let is_literal = !target.is_empty()
+            && target
+                .chars()
+                .all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-');
+        // 0 means that it is not set.
+        let is_same = target
+            .parse()
+            .is_ok_and(|number: u64| [0, port].contains(&number))
+            || pod.named_ports.as_ref()?.contains(&(port, target.clone()));
+        (is_literal && !is_same).then_some(target)
     }
 
     pub(super) fn has_selector(&self) -> bool {
@@ -76,6 +102,23 @@ impl Service {
     pub(super) fn limits_ports(&self) -> bool {
         self.ports.is_some()
     }
+}
+
+/// The number in one field of a port, and the text in another.
+fn numbered_port(port: Part<'_>, number: &str, text: &str) -> Option<(u64, String)> {
+    let text = port.get(text).filter(|value| !value.is_null())?.text()?;
+    Some((port.get(number)?.text()?.parse().ok()?, text.to_owned()))
+}
+
+/// `None` if the number of a port is not known.
+fn named_ports(pod: Part<'_>) -> Option<Vec<(u64, String)>> {
+    let ports = all_containers(pod)
+        .flat_map(|container| list(container, "ports"))
+        .take(MOST_OBJECTS);
+    ports
+        .filter(|port| port.get("name").is_some())
+        .map(|port| numbered_port(port, "containerPort", "name"))
+        .collect()
 }
 
 /// Why the API server refuses the ports of a Service, and what to do.
@@ -121,6 +164,11 @@ pub(super) struct Pod {
     pub(super) properties: String,
     /// What a pod of Flink takes out of ConfigMaps.
     pub(super) needed_keys: Vec<NeededKey>,
+    /// The image of that container, unless the Flink project publishes it.
+    pub(super) own_image: Option<String>,
+    pub(super) options: Option<PodOptions>,
+    pub(super) security_faults: Vec<(SecurityFault, Span)>,
+    named_ports: Option<Vec<(u64, String)>>,
 }
 
 impl Pod {
@@ -149,16 +197,40 @@ impl Pod {
             Some((version, image.span()))
         });
         let properties = container.and_then(|container| variable(container, PROPERTIES));
+        let process = main.map(|(_, process)| process);
+        let options = || PodOptions::read(spec?, container?, process?);
+        let secured = || {
+            Some(SecuredContainer {
+                pod: spec?,
+                container: container?,
+                process: process?,
+                image: &official_image.as_ref()?.0,
+            })
+        };
+        let own_image = container
+            .filter(|container| container_image_maker(*container) != Some(ImageMaker::Flink));
         Some(Self {
+            options: options(),
+            security_faults: secured()
+                .map(|container| container.faults())
+                .unwrap_or_default(),
+            own_image: own_image
+                .and_then(|container| Some(container.get("image")?.text()?.to_owned())),
+            named_ports: spec.and_then(named_ports),
             object: object.clone(),
             name: ObjectName::of(object)?,
             labels: labels(template.at(&["metadata", "labels"])),
-            process: main.map(|(_, process)| process.clone()),
+            process: process.cloned(),
             is_of_flink: container.is_some(),
             official_image,
             properties: properties.map(|value| value.text).unwrap_or_default(),
             needed_keys: container.and(spec).map(needed_keys).unwrap_or_default(),
         })
+    }
+
+    pub(super) fn fault(&self, fault: PodFault, place: Span) -> ContainerFault {
+        let own_image = self.own_image.clone();
+        ContainerFault::of_workload(WorkloadFault::Pod { fault, own_image }, place)
     }
 
     pub(super) fn role(&self) -> Option<Role> {

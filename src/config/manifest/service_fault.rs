@@ -4,21 +4,22 @@
 //! TaskManagers call `jobmanager.rpc.address`.
 
 use super::arguments::Role;
+use super::common_value::common_value;
 use super::config_map_use::ConfigMapKeys;
 use super::container_fault::{ContainerFault, FaultKind, ServiceFault};
 use super::embedded_config::EmbeddedConfig;
-use super::job_manager_address::ADDRESS;
+use super::leader_options::ADDRESS;
 use super::object::Object;
 use super::object_name::ObjectName;
 use super::placed_text::PlacedText;
+use super::pod_options::{BLOB_PORT, DEFAULT_RPC_PORT, RPC_PORT};
 use super::process::{ConfigSource, FlinkProcess, ImageMaker};
 use super::service::{Network, Pod, Service};
 use super::template::contains_any;
 use crate::config::entries::{Config, Origin};
 use crate::config::source::Span;
 
-const RPC_PORT: &str = "jobmanager.rpc.port";
-const BLOB_PORT: &str = "blob.server.port";
+const BIND_PORT: &str = "jobmanager.rpc.bind-port";
 
 /// The port that the image's start script sets for [`BLOB_PORT`].
 const IMAGE_BLOB_PORT: u64 = 6124;
@@ -36,6 +37,9 @@ struct Call {
     blob_port: Option<u64>,
     /// False if a file that fctl does not see can set the ports.
     shows_file: bool,
+    /// The file of the TaskManager. `None` if it lets the JobManager listen on another port than
+    /// `rpc_port`.
+    file_with_ports: Option<ConfigSource>,
 }
 
 /// The Services and pods of a file, and of those around it.
@@ -87,6 +91,23 @@ impl<'a> VisibleNetwork<'a> {
         self.own.config_maps.iter().chain(others)
     }
 
+    /// True if `address` is the name of a Service that selects `target`.
+    pub(super) fn leads_to(&self, address: &str, caller: &Pod, target: &Pod) -> bool {
+        service_name(address, &caller.object).is_some_and(|called| {
+            self.services_named(&called)
+                .any(|(_, service)| service.selects(target))
+        })
+    }
+
+    fn services_named(
+        &self,
+        name: &ObjectName,
+    ) -> impl Iterator<Item = (Option<&'a str>, &'a Service)> {
+        self.services().filter(|(_, service)| {
+            service.name.name == name.name && service.name.may_share_namespace(name)
+        })
+    }
+
     /// True if the file itself starts a TaskManager.
     pub(super) fn has_own_task_manager(&self) -> bool {
         let mut pods = self.own.pods.iter();
@@ -129,13 +150,7 @@ impl<'a> VisibleNetwork<'a> {
             return None;
         }
 
-        let called: Vec<_> = self
-            .services()
-            .filter(|(_, service)| {
-                service.name.name == call.service.name
-                    && service.name.may_share_namespace(&call.service)
-            })
-            .collect();
+        let called: Vec<_> = self.services_named(&call.service).collect();
         if called.is_empty() {
             let fault = self
                 .missing_service(&call, &job_managers)
@@ -290,38 +305,109 @@ impl<'a> VisibleNetwork<'a> {
             return Some(ServiceFault::SelectsNothing { service: text });
         }
 
-        // An application has its jar in the image.
-        let loads_jars = job_managers
+        let selected: Vec<&Pod> = job_managers
             .iter()
-            .all(|pod| pod.role() == Some(Role::JobManager));
-        // The JobManager tells the TaskManagers this port, so its own argument counts.
-        let mut processes = job_managers.iter().flat_map(|pod| &pod.process);
-        let has_own_port = processes.any(|process| option(process, None, BLOB_PORT).is_some());
-        let loads_jars = loads_jars && !(has_own_port && call.blob_port.is_none());
-
-        let has_rpc_port = service.has_port(call.rpc_port);
-        let is_missing = |port: &u64| !service.has_port(*port);
-        let missing_rpc_port = Some(call.rpc_port).filter(is_missing);
-        let missing_blob_port = call.blob_port.filter(|port| loads_jars && is_missing(port));
-        let ports: Vec<u64> = missing_rpc_port
-            .into_iter()
-            .chain(missing_blob_port)
+            .copied()
+            .filter(|pod| service.selects(pod))
             .collect();
-        if !ports.is_empty() {
-            return Some(ServiceFault::MissingPorts {
+        let job_managers = if selected.is_empty() {
+            job_managers
+        } else {
+            &selected
+        };
+        port_fault(call, service, text.clone(), job_managers).or_else(|| {
+            let (port, target) = common_value(
+                selected
+                    .iter()
+                    .map(|pod| wrong_target(call, service, pod))
+                    .collect(),
+            )?;
+            Some(ServiceFault::WrongTarget {
                 service: text,
-                ports,
-                has_rpc_port,
-            });
-        }
-
-        let is_random =
-            call.shows_file && call.blob_port.is_none() && loads_jars && service.limits_ports();
-        is_random.then(|| ServiceFault::RandomBlobPort {
-            service: text,
-            has_port: service.has_port(IMAGE_BLOB_PORT),
+                port,
+                target: target.to_owned(),
+                is_rpc_port: port == call.rpc_port,
+            })
         })
     }
+}
+
+/// The port from which TaskManagers load jars, or 0 for a random one. `None` if it is not known, or
+/// not needed.
+fn blob_port(call: &Call, job_manager: &Pod) -> Option<u64> {
+    // An application has its jar in the image.
+    let process = job_manager
+        .process
+        .as_ref()
+        .filter(|process| process.role == Role::JobManager)?;
+
+    // The JobManager tells the TaskManagers this port, so its own option counts.
+    let argument = option(process, None, BLOB_PORT).map(|port| port.text);
+    match argument.or_else(|| job_manager.options.as_ref()?.blob_port.clone()) {
+        // In a pod, the first port of a range is free.
+        Some(own) => own.split(['-', ',']).next()?.trim().parse().ok(),
+        None => call.blob_port.or(call.shows_file.then_some(0)),
+    }
+}
+
+/// Reports the ports that a Service lacks. `text` names the Service.
+fn port_fault(
+    call: &Call,
+    service: &Service,
+    text: String,
+    job_managers: &[&Pod],
+) -> Option<ServiceFault> {
+    let blob_port = common_value(
+        job_managers
+            .iter()
+            .map(|pod| blob_port(call, pod))
+            .collect(),
+    );
+    let needed = [call.rpc_port]
+        .into_iter()
+        .chain(blob_port.filter(|port| *port != 0));
+    let ports: Vec<u64> = needed.filter(|port| !service.has_port(*port)).collect();
+    if !ports.is_empty() {
+        return Some(ServiceFault::MissingPorts {
+            service: text,
+            ports,
+            has_rpc_port: service.has_port(call.rpc_port),
+        });
+    }
+
+    (blob_port == Some(0) && service.limits_ports()).then(|| ServiceFault::RandomBlobPort {
+        service: text,
+        has_port: service.has_port(IMAGE_BLOB_PORT),
+    })
+}
+
+/// The first port that the TaskManagers need and that leads elsewhere, with its `targetPort`.
+fn wrong_target<'a>(
+    call: &Call,
+    service: &'a Service,
+    job_manager: &Pod,
+) -> Option<(u64, &'a str)> {
+    // A sidecar can forward another port.
+    let process = job_manager
+        .process
+        .as_ref()
+        .filter(|process| process.has_own_localhost)?;
+    let listens_on_called_port = process.shows_configuration()
+        && call.file_with_ports.as_ref() == Some(&process.config_source)
+        && option(process, None, BIND_PORT).is_none()
+        && !job_manager.properties.contains(BIND_PORT)
+        && job_manager
+            .options
+            .as_ref()
+            .is_none_or(|options| options.rpc_port == Some(call.rpc_port));
+    if !listens_on_called_port {
+        return None;
+    }
+
+    let mut needed = [call.rpc_port]
+        .into_iter()
+        .chain(blob_port(call, job_manager));
+    needed.find_map(|port| Some((port, service.other_target(port, job_manager)?)))
 }
 
 /// Reports a name that seems to mean the JobManager. Any other name can be that of a host.
@@ -396,7 +482,10 @@ fn read_call(object: &Object, process: &FlinkProcess, config: Option<&Config>) -
         service: service_name(&address.text, object)?,
         address,
         shows_file: process.config_source != ConfigSource::Unseen,
-        rpc_port: port(RPC_PORT, 6123)?,
+        file_with_ports: option(process, config, BIND_PORT)
+            .is_none()
+            .then(|| process.config_source.clone()),
+        rpc_port: port(RPC_PORT, DEFAULT_RPC_PORT)?,
         blob_port: Some(port(BLOB_PORT, default_blob_port)?).filter(|port| *port != 0),
     })
 }

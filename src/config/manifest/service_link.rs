@@ -1,15 +1,19 @@
 //! Reports the Services of the JobManager at the configurations of the TaskManagers that call them.
 
-use super::cluster_faults::{other_version, unused_config_map};
+use super::cluster_faults::{
+    missing_config_map, other_version, replicas_without_ha, slots_of_job_manager, unused_config_map,
+};
 use super::container_directories::unmounted_directory;
 use super::container_fault::ContainerFault;
 use super::embedded_config::{EmbeddedConfig, Manifest};
 use super::object_name::ObjectName;
+use super::pod_address::address_fault;
 use super::process::ConfigSource;
 use super::related::ObjectIndex;
 use super::service::{Network, Pod};
 use super::service_fault::VisibleNetwork;
 use super::started::UnconfiguredProcess;
+use super::workload_fault::WorkloadFault;
 use std::sync::Arc;
 
 /// Adds a configuration for the first TaskManager that has no options and does not reach its
@@ -28,14 +32,7 @@ pub fn add_callers(manifest: &mut Manifest, file: &str, index: &ObjectIndex) {
     manifest.inner.extend(found);
 
     for pod in &manifest.network.pods {
-        let needed = pod.needed_keys.iter();
-        let mut faults: Vec<ContainerFault> = needed
-            .filter_map(|key| key.fault(&pod.name, network.config_maps()))
-            .collect();
-        faults.extend(other_version(pod, &network).filter(|_| index.knows_images));
-        if pod.is_job_manager() {
-            faults.extend(network.shared_rest_service(pod));
-        }
+        let faults = pod_faults(pod, &network, index);
         if faults.is_empty() {
             continue;
         }
@@ -48,6 +45,31 @@ pub fn add_callers(manifest: &mut Manifest, file: &str, index: &ObjectIndex) {
             None => manifest.inner.push(pod_config(pod, faults)),
         }
     }
+}
+
+fn pod_faults(pod: &Pod, network: &VisibleNetwork<'_>, index: &ObjectIndex) -> Vec<ContainerFault> {
+    let needed = pod.needed_keys.iter();
+    let mut faults: Vec<ContainerFault> = needed
+        .filter_map(|key| key.fault(&pod.name, network.config_maps()))
+        .collect();
+    faults.extend(missing_config_map(pod, network));
+    if pod.is_job_manager() {
+        faults.extend(network.shared_rest_service(pod));
+    }
+
+    if index.knows_images {
+        faults.extend(other_version(pod, network));
+        faults.extend(address_fault(pod, network));
+        faults.extend(slots_of_job_manager(pod, network));
+        faults.extend(replicas_without_ha(pod));
+        for (fault, place) in &pod.security_faults {
+            faults.push(ContainerFault::of_workload(
+                WorkloadFault::Security(fault.clone()),
+                *place,
+            ));
+        }
+    }
+    faults
 }
 
 /// A configuration without options, for the faults of a pod.
@@ -66,7 +88,7 @@ impl Manifest {
     /// a pod can be compared with the objects around it in another way.
     pub fn has_callers(&self) -> bool {
         let is_compared = |pod: &Pod| {
-            !pod.needed_keys.is_empty() || pod.official_image.is_some() || pod.is_job_manager()
+            !pod.needed_keys.is_empty() || pod.official_image.is_some() || pod.process.is_some()
         };
         !self.callers.is_empty() || self.network.pods.iter().any(is_compared)
     }

@@ -3,12 +3,12 @@
 //!
 //! Docker resolves only the names of containers that have a network in common with the caller.
 
-use super::config_map_file::turns_on_ha;
 use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::{FlinkContainer, FlinkContainers};
 use super::image::with_default_values;
-use super::job_manager_address::{ADDRESS, written_address};
+use super::job_manager_address::written_address;
+use super::leader_options::{ADDRESS, turns_on_ha};
 use super::process::ImageMaker;
 use super::workload::image_maker;
 

@@ -3,11 +3,11 @@
 //! Docker gives a new named volume to root, unless the image has a directory at its place, and creates a
 //! missing directory of the host as root. The images run Flink as the user `flink`.
 
-use super::config_map_file::turns_on_ha;
 use super::configured_container::ConfiguredContainer;
 use super::container_directories::{DIRECTORY_OPTIONS, local_path, option_place, path_of_file_uri};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::MountedVolume;
+use super::leader_options::turns_on_ha;
 use crate::config::dockerfile::GivenFile;
 use std::collections::HashSet;
 

@@ -3,11 +3,12 @@
 use super::arguments::{Arguments, Role, bare_address, read_arguments};
 use super::called_script::{arguments_after_preparation, split_line, start_script_arguments};
 use super::image::is_own_tag;
+use super::leader_options::ADDRESS_VARIABLE;
 use super::names::PROPERTIES;
 pub(super) use super::names::covers_config;
 use super::placed_text::PlacedText;
 use super::pod_container::{
-    config_mount, has_signs_of_flink, meant_role, properties_source, statefun_arguments,
+    config_mount, has_signs_of_flink, meant_role, properties_source, statefun_arguments, variable,
 };
 use super::pod_network::{uses_dns_of_node, uses_host_network};
 use super::probe::read_probes;
@@ -47,6 +48,7 @@ pub(super) fn read_object<'a>(kind: &str, object: Part<'a>) -> Vec<(&'a str, Fli
         uses_host_network: uses_host_network(spec),
         has_one_host: has_one_host(spec),
         own_claims: own_claims(object),
+        has_selector: object.at(&["spec", "selector"]).is_some(),
         has_one_container: list(spec, "containers").count() == 1,
     };
     let replicas = object.at(&["spec", "replicas"]).and_then(PlacedText::of);
@@ -130,6 +132,7 @@ struct Pod<'a> {
     /// The volumes of which each of several pods has its own.
     own_claims: Vec<&'a str>,
     has_one_container: bool,
+    has_selector: bool,
 }
 
 impl<'a> Pod<'a> {
@@ -158,12 +161,14 @@ impl<'a> Pod<'a> {
         {
             arguments = [first_words, arguments].concat();
         }
-        if matches!(mounted_source, Some(ConfigSource::ConfigMap(_))) {
-            // MA017 reports a container without a command, too.
-            if entrypoint.is_empty() && arguments.is_empty() && maker == ImageMaker::Flink {
-                arguments.extend(meant_role(container));
-            }
-
+        let has_config_map = matches!(mounted_source, Some(ConfigSource::ConfigMap(_)));
+        // MA017 reports a container without a command, too.
+        let lacks_command =
+            entrypoint.is_empty() && arguments.is_empty() && maker == ImageMaker::Flink;
+        if lacks_command && (has_config_map || !self.may_be_patch(container)) {
+            arguments.extend(meant_role(container));
+        }
+        if has_config_map {
             // The start script cannot add them to a mounted file, so their value does not count.
             variables.retain(|variable| variable.name != PROPERTIES || variable.value.is_some());
 
@@ -199,6 +204,12 @@ impl<'a> Pod<'a> {
         })
     }
 
+    /// Patches for kustomize seldom repeat these fields.
+    fn may_be_patch(&self, container: Part<'a>) -> bool {
+        !self.has_selector
+            || container.get("ports").is_none() && variable(container, ADDRESS_VARIABLE).is_none()
+    }
+
     /// The volume that a container mounts. `None` if the pod does not describe it.
     fn volume(&self, mount: Part<'a>) -> Option<Part<'a>> {
         self.volumes.get(mount.get("name")?.text()?).copied()
@@ -220,7 +231,13 @@ impl<'a> Pod<'a> {
         } else {
             Disk::Shared
         };
+        let claim = self
+            .volume(mount)
+            .and_then(|volume| volume.at(&["persistentVolumeClaim", "claimName"])?.text());
         Some(ProcessMount {
+            claim: claim
+                .filter(|name| !name.contains(['$', '{']))
+                .map(str::to_owned),
             path: mount.get("mountPath")?.text()?.to_owned(),
             disk,
         })
@@ -317,7 +334,7 @@ impl ContainerSetup<'_> {
             uses_dns_of_node: false,
             calls_itself: image_maker == ImageMaker::Flink
                 && role == Role::TaskManager
-                && self.variable("JOB_MANAGER_RPC_ADDRESS").is_none(),
+                && self.variable(ADDRESS_VARIABLE).is_none(),
             is_prepared,
             is_built: false,
             properties_source: None,
@@ -331,7 +348,7 @@ impl ContainerSetup<'_> {
             mounts: Vec::new(),
             memory_limit: None,
             called_address: self
-                .variable("JOB_MANAGER_RPC_ADDRESS")
+                .variable(ADDRESS_VARIABLE)
                 .and_then(Variable::placed_value),
             slots_variable: self
                 .value_of("TASK_MANAGER_NUMBER_OF_TASK_SLOTS")

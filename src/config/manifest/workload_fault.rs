@@ -1,5 +1,7 @@
 //! What can be wrong with a Deployment, a Job or a similar object that starts Flink.
 
+use super::arguments::Role;
+
 /// Something that is wrong with an object that starts Flink, or with a ConfigMap for it.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum WorkloadFault {
@@ -43,6 +45,77 @@ pub enum WorkloadFault {
         limit: String,
         size_mb: u64,
     },
+    /// With `own_image`, the caller checks whether the project builds it without further options.
+    Pod {
+        fault: PodFault,
+        own_image: Option<String>,
+    },
+    /// The caller checks whether the project is for a cluster that assigns users.
+    Security(SecurityFault),
+    /// A pod mounts the ConfigMap `wanted`, and no pod mounts `existing`. The caller checks whether
+    /// the project creates the first.
+    MissingConfigMap { wanted: String, existing: String },
+}
+
+/// A fault of a pod that starts with the configuration file of its image.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum PodFault {
+    Address(AddressMistake),
+    /// The JobManager sets the number of slots, and the object `task_manager` does not.
+    SlotsOfJobManager {
+        task_manager: String,
+    },
+    /// Several JobManagers run without high availability.
+    Replicas {
+        count: u64,
+        role: Role,
+    },
+}
+
+/// Why the TaskManagers do not register at their JobManager.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum AddressMistake {
+    /// A TaskManager has no address, or that of its own pod.
+    CallsItself,
+    /// The address has a scheme or a port besides `host`.
+    NoHost {
+        host: String,
+    },
+    /// Only the JobManager has high availability.
+    OnlyOwnHa,
+    /// The JobManager has no address.
+    Nameless {
+        called: String,
+    },
+    /// The JobManager has the IP address of its pod.
+    PodAddress {
+        called: String,
+    },
+    OtherHost {
+        own: String,
+        called: String,
+    },
+    OtherPort {
+        own: u64,
+        called: u64,
+    },
+}
+
+/// What a `securityContext` does to an image of the Flink project.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum SecurityFault {
+    /// `runAsNonRoot`, and no other user than root.
+    RefusedUser,
+    /// Root lacks a capability to become the user `flink`.
+    CannotSwitchUser,
+    /// The user may not write `variable` into the configuration file.
+    OtherUser {
+        variable: &'static str,
+    },
+    ReadOnlyConfig {
+        variable: &'static str,
+    },
+    NoWritableDirectory,
 }
 
 impl WorkloadFault {

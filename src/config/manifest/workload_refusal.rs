@@ -3,6 +3,7 @@
 
 use super::container_fault::ContainerFault;
 use super::memory_limit::quantity_bytes;
+use super::object::API_VERSIONS;
 use super::placed_text::PlacedText;
 use super::workload::{list, pod_spec};
 use super::workload_fault::WorkloadFault;
@@ -51,6 +52,29 @@ pub(super) fn workload_refusals(kind: &str, object: Part<'_>) -> Vec<ContainerFa
         faults.extend(missing_volume(object, pod));
     }
     faults
+}
+
+/// Reports a kind that the API of the Flink Kubernetes operator does not have. Any other unknown
+/// kind can be from a newer operator.
+pub(super) fn kind_of_other_operator(object: Part<'_>) -> Option<ContainerFault> {
+    const KINDS: [&str; 4] = [
+        "FlinkApplication",
+        "FlinkCluster",
+        "FlinkJob",
+        "FlinkSessionCluster",
+    ];
+
+    let kind =
+        PlacedText::of(object.get("kind")?).filter(|kind| KINDS.contains(&kind.text.as_str()))?;
+    let api = object
+        .get("apiVersion")?
+        .text()
+        .filter(|api| *api == API_VERSIONS[0])?;
+    Some(refused(
+        kind.span,
+        format!("`{api}` has no kind `{}`", kind.text),
+        "write `kind: FlinkDeployment`, and run fctl again to check the fields of that kind",
+    ))
 }
 
 /// The values in the `spec` of a pod that are refused, whatever else the pod has.

@@ -3,15 +3,15 @@
 use super::arguments::Role;
 use super::called_script::file_name;
 use super::client_address::{command_words, is_flink_run};
-use super::config_map_file::turns_on_ha;
 use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_directories::DIRECTORY_OPTIONS;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::{ContainerVariable, FlinkContainer};
+use super::leader_options::turns_on_ha;
+use super::pod_options::RPC_PORT;
 use super::template::contains_any;
 
 const SLOTS: &str = "taskmanager.numberOfTaskSlots";
-const RPC_PORT: &str = "jobmanager.rpc.port";
 const INTERVAL: &str = "execution.checkpointing.interval";
 const ENDPOINT: &str = "s3.endpoint";
 
