@@ -443,3 +443,9 @@ fn a_patch_needs_neither_command_nor_address() {
         assert_eq!(findings(&files), "", "{fields}");
     }
 }
+
+#[test]
+fn kyverno_can_assign_a_user() {
+    let page = ("README.md", "Kyverno sets the user.");
+    assert_eq!(check_with(&secured("runAsNonRoot: true"), &[page]), "");
+}

@@ -314,3 +314,18 @@ fn a_copied_script_that_does_not_run_allows_no_pip() {
     assert!(!report("RUN run-parts /").contains("pip refuses"));
     assert!(!report("RUN /start.sh").contains("pip refuses"));
 }
+
+#[test]
+fn a_password_that_is_a_known_word_stays_hidden() {
+    let dockerfile = "FROM flink:2.2.0\nRUN apt-get update && useradd -p unzip app\n";
+    let directory = repository(&[("Dockerfile", dockerfile)]);
+    let report = crate::support::fctl(["validate", "Dockerfile"])
+        .dir(directory.path())
+        .run()
+        .stdout;
+
+    assert!(
+        report.contains("useradd") && !report.contains("unzip"),
+        "{report}"
+    );
+}

@@ -304,12 +304,8 @@ impl Project {
 
     /// True if the project mentions a program that adds `runAsUser` to pods.
     fn may_assign_users(&self) -> bool {
-        self.texts().any(|text| {
-            contains_any(
-                text,
-                &["OpenShift", "Openshift", "openshift", "oc apply", "kyverno"],
-            )
-        })
+        self.texts()
+            .any(|text| contains_any(&text.to_lowercase(), &["openshift", "oc apply", "kyverno"]))
     }
 
     /// True if a manifest has a Service with this name, or a command can create one.

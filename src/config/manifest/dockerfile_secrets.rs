@@ -8,7 +8,7 @@ use crate::config::source::{Span, line_spans};
 const SHOWN_WORDS: &str = "ADD ARG CMD COPY ENTRYPOINT ENV RUN && || | ; > >> \\ -L -O -P -R -m -o -q -r -rf -s -sf -y \
     --no-cache-dir --no-install-recommends --upgrade addgroup adduser apache-flink apt apt-get cd chmod chown cp curl echo \
     groupadd install ln mkdir mv pip pip3 python3 python3-dev python3-pip requirements.txt rm tar update useradd wget \
-    -e -eux -ex -p -qq build-essential clean python-is-python3 set unzip";
+    -e -eux -ex -qq build-essential clean python-is-python3 set unzip";
 
 /// The beginnings of public addresses, and of the directories of Flink's image.
 const SHOWN_PATHS: [&str; 8] = [
