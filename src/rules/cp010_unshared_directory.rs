@@ -1,7 +1,8 @@
 //! CP010: JobManager and TaskManagers have different volumes at the directory for checkpoints.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::FaultKind;
+use crate::config::manifest::{FaultKind, path_of_file_uri};
+use crate::flink::options::{CHECKPOINTS, SAVEPOINTS};
 use crate::flink::target::Deployment;
 use crate::report::Severity;
 
@@ -24,7 +25,8 @@ is only one JobManager, and none of them has a shared volume at the directory.
 
 The finding is an info if no job of the repository turns checkpoints on, or if their interval is commented out.
 
-Two different PersistentVolumeClaims count as two volumes.
+In a FlinkDeployment, a claim or an NFS volume must not be in the `podTemplate` of the JobManager alone. Elsewhere, two
+different PersistentVolumeClaims count as two volumes.
 
 ## Why it matters
 TaskManagers write the state, and the JobManager writes the list of its files. If they write to different disks, no
@@ -55,6 +57,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     }
 
+    check_flink_deployment(subject, findings);
     for fault in &target.started.faults {
         if let FaultKind::UnsharedJobDirectory { job_file, path } = &fault.kind {
             let message = format!(
@@ -80,6 +83,44 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .at(Severity::Warning, fault.place, message)
             .key(option)
             .help(help_text(path));
+    }
+}
+
+fn check_flink_deployment(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let has_template_file = || {
+        subject
+            .config
+            .entries
+            .iter()
+            .any(|entry| entry.key.contains("pod-template-file"))
+    };
+    let Some(deployment) = subject.flink_deployment().filter(|_| !has_template_file()) else {
+        return;
+    };
+
+    // With this storage, only the JobManager writes files.
+    let mut storages = [
+        "execution.checkpointing.storage",
+        "state.checkpoint-storage",
+    ]
+    .into_iter()
+    .filter_map(|key| subject.config.get(key));
+    if storages.any(|entry| entry.text().trim().eq_ignore_ascii_case("jobmanager")) {
+        return;
+    }
+
+    let mut directories = [CHECKPOINTS, SAVEPOINTS]
+        .into_iter()
+        .filter_map(|names| subject.set(names));
+    let unshared = directories.find(|entry| {
+        path_of_file_uri(&entry.text())
+            .is_some_and(|path| deployment.has_volume_only_in_job_manager(&path))
+    });
+    if let Some(entry) = unshared {
+        findings
+            .value(Severity::Warning, entry, "only the JobManager has the volume of this directory: state that the TaskManagers write there cannot be restored")
+            .rests_on_missing()
+            .help("give the TaskManagers the same volume and mount; on several nodes, a claim needs `ReadWriteMany`");
     }
 }
 

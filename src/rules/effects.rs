@@ -18,7 +18,7 @@ const LOST_LINES: [&str; 5] = ["CF001", "CF002", "CF008", "KY001", "KY003"];
 
 /// Rules about a value, each with the rules that only tell a consequence for the same option.
 #[rustfmt::skip]
-const SAME_OPTION: [(&str, &[&str]); 5] = [
+const SAME_OPTION: [(&str, &[&str]); 6] = [
     // A value that continues on lines that Flink ignores.
     ("CF001", &["KY015", "KY004", "CF006", "HA005", "HA006"]),
     // Quotes that are part of the value.
@@ -29,6 +29,8 @@ const SAME_OPTION: [(&str, &[&str]); 5] = [
     ("KY005", &["KY004", "KY008", "RS006"]),
     // An option under two names.
     ("KY007", &["KY002"]),
+    // The operator does not accept the old name.
+    ("KY025", &["KY002"]),
 ];
 
 /// Rules that only tell a consequence of another one, whatever option they name.

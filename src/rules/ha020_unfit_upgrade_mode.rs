@@ -2,7 +2,8 @@
 
 use super::keys::{shared_directory, storage_hint_text};
 use super::{Check, Findings, Rule, Subject};
-use crate::config::Entry;
+use crate::config::manifest::Object;
+use crate::config::{Entry, Span};
 use crate::flink::options::{CHECKPOINTS, RenamedOption, SAVEPOINTS, key_in};
 use crate::report::Severity;
 
@@ -15,6 +16,9 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 `spec.job.upgradeMode`: `last-state` needs a checkpoint directory, `savepoint` needs a checkpoint directory and a
 savepoint directory. A FlinkSessionJob can have them in its FlinkDeployment, which must be in the same file or directory.
+
+A savepoint directory is also needed for `savepointTriggerNonce`, for periodic savepoints, and for a maximum age of the
+checkpoint in `last-state` upgrades.
 
 Up to version 1.9 of the operator, `last-state` needs high availability, too. HA029 reports that.
 
@@ -47,33 +51,84 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     else {
         return;
     };
-    let (Some(word), Some(mode)) = (&object.upgrade_mode, object.meant_upgrade_mode()) else {
+    let mut features = upgrade_mode(object)
+        .into_iter()
+        .chain(savepoint_trigger(subject, object));
+    let Some((feature, Missing { what, help })) = features.find_map(|feature| {
+        missing_directory(subject, feature.directories).map(|missing| (feature, missing))
+    }) else {
         return;
     };
-    if let Some(Missing { what, help }) = missing_directory(subject, mode) {
-        let message = format!(
-            "`{mode}` needs {what}: the operator refuses the {}",
-            object.kind
-        );
-        let finding = findings
-            .at(Severity::Error, word.span, message)
-            .help(format!(
-                "{help} in `spec.flinkConfiguration`, unless the operator's defaults do{}",
-                storage_hint_text(subject)
-            ));
-        if object.is_deployment() {
-            finding.rests_on_missing();
-        }
+
+    let message = format!(
+        "`{}` needs {what}: the operator refuses the {}",
+        feature.name, object.kind
+    );
+    let finding = findings
+        .at(Severity::Error, feature.place, message)
+        .help(format!(
+            "{help} in `spec.flinkConfiguration`, unless the operator's defaults do{}",
+            storage_hint_text(subject)
+        ));
+    if object.is_deployment() {
+        finding.rests_on_missing();
     }
 }
 
-/// What an upgrade mode needs and the configuration does not have.
+/// Options with which the operator takes savepoints.
+const SAVEPOINT_OPTIONS: [&str; 2] = [
+    "kubernetes.operator.periodic.savepoint.interval",
+    "kubernetes.operator.job.upgrade.last-state.max.allowed.checkpoint.age",
+];
+
+/// An upgrade mode, a field or an option that needs directories.
+struct Feature {
+    name: &'static str,
+    place: Span,
+    directories: &'static [RenamedOption],
+}
+
+fn upgrade_mode(object: &Object) -> Option<Feature> {
+    let name = object.meant_upgrade_mode()?;
+    let directories: &[RenamedOption] = match name {
+        "savepoint" => &[CHECKPOINTS, SAVEPOINTS],
+        "last-state" => &[CHECKPOINTS],
+        _ => return None,
+    };
+    Some(Feature {
+        name,
+        place: object.upgrade_mode.as_ref()?.span,
+        directories,
+    })
+}
+
+/// The first field or option with which the operator takes savepoints of the job.
+fn savepoint_trigger(subject: &Subject<'_>, object: &Object) -> Option<Feature> {
+    let nonce = object
+        .savepoint_nonce
+        .iter()
+        .filter(|nonce| nonce.text.parse::<i64>().is_ok());
+    let field = nonce.map(|nonce| ("savepointTriggerNonce", nonce.span));
+    let options = SAVEPOINT_OPTIONS
+        .into_iter()
+        .filter_map(|key| Some((key, subject.config.get(key)?.key_span)));
+
+    // An option from the operator's defaults has no place in this file.
+    let (name, place) = field.chain(options).find(|(_, place)| !place.is_empty())?;
+    object.has_job.then_some(Feature {
+        name,
+        place,
+        directories: &[SAVEPOINTS],
+    })
+}
+
+/// What a feature needs and the configuration does not have.
 struct Missing {
     what: &'static str,
     help: String,
 }
 
-fn missing_directory(subject: &Subject<'_>, mode: &str) -> Option<Missing> {
+fn missing_directory(subject: &Subject<'_>, needed: &[RenamedOption]) -> Option<Missing> {
     let object = subject.target.object.as_ref();
     let cluster = object.and_then(|object| object.cluster.as_ref());
     let is_set = |keys: RenamedOption| {
@@ -93,13 +148,13 @@ fn missing_directory(subject: &Subject<'_>, mode: &str) -> Option<Missing> {
         )
     };
 
-    if mode != "stateless" && !is_set(CHECKPOINTS) {
+    if needed.contains(&CHECKPOINTS) && !is_set(CHECKPOINTS) {
         return Some(Missing {
             what: "a checkpoint directory",
             help: set_option(CHECKPOINTS, "checkpoints"),
         });
     }
-    (mode == "savepoint" && !is_set(SAVEPOINTS)).then(|| Missing {
+    (needed.contains(&SAVEPOINTS) && !is_set(SAVEPOINTS)).then(|| Missing {
         what: "a savepoint directory",
         help: set_option(SAVEPOINTS, "savepoints"),
     })

@@ -16,6 +16,14 @@ pub(super) static RULE: Rule = Rule {
 FlinkSessionJob or FlinkBlueGreenDeployment. `spec.flinkConfiguration` must be a map, not one text. A memory size must be
 a whole number: `1536m`, not `1.5Gi`.
 
+Numbers and truth values in `spec` have no quotes, and `cpu` is `0.5`, not `500m`. Arguments, labels and annotations are
+texts. The operator refuses a count below 1, an unknown `imagePullPolicy`, an `ingress` without `template`, an unknown
+file in `logConfiguration`, and `ephemeralStorage` with a unit such as `g`.
+
+The pod templates of a FlinkDeployment are merged as the operator merges them. Each mount needs a volume, and each init
+container an image. Names and mount paths must be unique, also beside what Flink adds: the port `rest`, for example, and
+the mount at `/opt/flink/conf`.
+
 A FlinkCluster (`flinkoperator.k8s.io`) can have only one JobManager, which Kubernetes restarts.
 
 In each object with a container of Flink, the name of a port has at most 15 characters: a-z, 0-9, and single hyphens between
@@ -27,7 +35,7 @@ In a Deployment, StatefulSet, Job or Pod with such a container, the rule also ch
 - Each mount names a volume. Names and mount paths are unique, and names have no capital letter and no `_`.
 - The value of a label has at most 63 letters, digits, `-`, `_` and `.`.
 - `restartPolicy` is `OnFailure` or `Never` in a Job, and `Always` in a Deployment or StatefulSet.
-- `args` and `command` are lists of texts, and `containerPort` is a number.
+- `args` and `command` are lists of texts, and `containerPort` is a number. The pod's labels and annotations are texts.
 - A memory size has a unit of Kubernetes (`2Gi`, not `2g`), and no request is above its limit.
 
 Templates and placeholders are left out, and so is what a patch of kustomize can add.

@@ -17,8 +17,8 @@ pub(super) static RULE: Rule = Rule {
 The names of the fields in a FlinkDeployment, FlinkSessionJob or FlinkBlueGreenDeployment, and their places. A common
 mistake is `flinkConfiguration` below `spec.job`.
 
-The same for a Deployment, StatefulSet, Job or Pod with a container of Flink: for example `volumes` inside of a container.
-Only the first such field of an object is reported.
+The same for a Deployment, StatefulSet, Job or Pod with a container of Flink, and for a `podTemplate`: for example
+`volumes` inside of a container. Only the first such field of each is reported.
 
 ## Why it matters
 The custom resource definition (CRD) of the operator lists all fields. For any other field, `kubectl apply` fails with

@@ -79,7 +79,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let Some(object) = subject.flink_deployment() else {
         return;
     };
-    if let Some((first, others)) = object.containers_without_image.split_first() {
+    if let Some((first, others)) = object.containers_without_image.split_first()
+        && !object.is_patch()
+    {
         report_container(first, others, findings);
     }
 
@@ -170,7 +172,7 @@ fn report_container(name: &PlacedText, others: &[PlacedText], findings: &mut Fin
 
     // Only one container can have that name.
     if !others.is_empty() {
-        finding.help("keep one container with the name flink-main-container, and give each other one an `image`");
+        finding.help("in each pod, keep one container with the name flink-main-container, and give each other one an `image`");
         return;
     }
     finding

@@ -2,6 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{Object, SessionCluster};
+use crate::config::value::parse_bool;
 use crate::flink::Version;
 use crate::flink::version::NamedVersion;
 use crate::report::Severity;
@@ -16,7 +17,8 @@ pub(super) static RULE: Rule = Rule {
 The `jarURI` of a FlinkSessionJob, which must not begin with `local://`.
 
 The `jarURI` of a FlinkDeployment in native mode must not be a `.py` file, unless `entryClass` or `args` start a Python job. Up to
-Flink 1.18, a jar there must begin with `local://`.
+Flink 1.18, a jar there must begin with `local://`. Later versions download one from `http://` only with
+`user.artifacts.raw-http-enabled`. A local path needs three slashes: `local:///opt`.
 
 If the FlinkDeployment that `deploymentName` names is in the same file or directory, it must be a session cluster: without
 `spec.job`. With `mode: standalone`, its TaskManagers must have enough slots for the `parallelism` of the job.
@@ -57,6 +59,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     if let Some(deployment) = subject.flink_deployment() {
         check_python_file(deployment, findings);
         check_remote_jar(subject, deployment, findings);
+        check_jar_address(subject, deployment, findings);
     }
     let Some(job) = object.filter(|object| object.is_session_job()) else {
         return;
@@ -126,6 +129,47 @@ fn check_remote_jar(subject: &Subject<'_>, deployment: &Object, findings: &mut F
             .key("spec.job.jarURI")
             .rests_on_missing()
             .help("put the jar into the image, or let an init container download it, and name its path behind `local://`");
+    }
+}
+
+/// Follows Flink's `ArtifactFetchManager`. The operator's defaults and the image are not known, so
+/// these are warnings.
+fn check_jar_address(subject: &Subject<'_>, deployment: &Object, findings: &mut Findings<'_>) {
+    const RAW_HTTP: &str = "user.artifacts.raw-http-enabled";
+
+    let is_opened = deployment.is_native() && !deployment.is_of_emr && !deployment.starts_python;
+    let Some(jar) = deployment.jar_uri.as_ref().filter(|_| is_opened) else {
+        return;
+    };
+
+    if let Some(name) = deployment.host_of_local_jar() {
+        let message = format!(
+            "after two slashes, `{name}` is a host and no part of the path: Flink looks for another file"
+        );
+        findings
+            .at(Severity::Warning, jar.span, message)
+            .key("spec.job.jarURI")
+            .help("put the whole path behind `local://`, with its first slash");
+    }
+
+    let refuses_http = subject.is_release_sure()
+        && subject.version() >= Version::V1_19
+        && subject
+            .config
+            .get(RAW_HTTP)
+            .is_none_or(|entry| parse_bool(&entry.text()) == Some(false));
+    if refuses_http && jar.text.starts_with("http://") {
+        findings
+            .at(
+                Severity::Warning,
+                jar.span,
+                "by default, Flink downloads no jar from `http://`: the job never starts",
+            )
+            .key("spec.job.jarURI")
+            .rests_on_missing()
+            .help(format!(
+                "use `https://`, or set `{RAW_HTTP}: \"true\"` if you trust the network"
+            ));
     }
 }
 

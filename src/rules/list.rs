@@ -100,6 +100,8 @@ pub static RULES: &[&Rule] = &[
     &super::ky021_unread_archive::RULE,
     &super::ky022_reporter_without_factory::RULE,
     &super::ky023_missing_permission::RULE,
+    &super::ky024_replaced_template_entry::RULE,
+    &super::ky025_refused_operator_option::RULE,
     &super::ma001_loopback_address::RULE,
     &super::ma002_single_master::RULE,
     &super::ma003_malformed_masters::RULE,

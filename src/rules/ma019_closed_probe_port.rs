@@ -17,7 +17,7 @@ The `livenessProbe`, `startupProbe` and `readinessProbe` of containers with Flin
 - Port 6122 of a TaskManager is only open if `taskmanager.rpc.port` is set. By default, the port is random.
 - With ZooKeeper, the JobManager uses `high-availability.jobmanager.port` instead of `jobmanager.rpc.port`. This is
   random, too.
-- A TaskManager does not open port 8081 of the web UI.
+- A TaskManager does not open port 8081 of the web UI. In a FlinkDeployment, it gets the probes of `spec.podTemplate`.
 - A port for metrics, such as 9249, needs a metrics reporter.
 
 If several kinds of probes ask the same closed port, only one kind is reported.
@@ -131,6 +131,10 @@ fn report(findings: &mut Findings<'_>, place: Span, probe: &str, port: u64, reas
         ClosedPort::WebPortOfTaskManager => (
             "only a JobManager has the web UI",
             "set `taskmanager.rpc.port: 6122`, and ask that port with `tcpSocket`".to_owned(),
+        ),
+        ClosedPort::WebPortInCommonTemplate => (
+            "TaskManagers get this template, too, and have no web UI",
+            "move the probes for this port into `spec.jobManager.podTemplate`".to_owned(),
         ),
         ClosedPort::NoReporter => (
             "no metrics reporter is configured",

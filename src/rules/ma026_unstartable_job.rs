@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{
-    DerivedImage, FaultKind, ImageVersion, JobFault, Object, contains_any,
+    DerivedImage, FaultKind, ImageVersion, JobFault, Object, WorkloadFault, contains_any,
 };
 use crate::flink::image_release::named_version;
 use crate::flink::java;
@@ -40,6 +40,8 @@ If Maven or Gradle builds the jar in the same repository, the rule also checks t
   The rule is silent if a profile or a parent outside of the repository can choose the version.
 
 Both checks leave out repositories with more than 100 builds, 1,000 source files, or 1,000 scripts, pages and YAML files.
+
+With `mode: standalone`, the operator hides a `jarURI` in `/opt/flink/usrlib` of the image behind an empty volume.
 
 ## Why it matters
 The cluster of a compose file starts, but the job does not: `Cannot run program \"python\"`, or
@@ -124,6 +126,10 @@ fn message_and_help(fault: &FaultKind) -> Option<(String, String)> {
         FaultKind::Job(JobFault::WrongJarPath { job_file, path, similar }) => (
             format!("{job_file} adds {path}, which this image does not have: the job cannot be submitted"),
             format!("remove this path from the job: Flink already loads {similar} from /opt/flink/lib"),
+        ),
+        FaultKind::Workload(WorkloadFault::HiddenUserJar) => (
+            "in standalone mode, the operator mounts an empty volume at /opt/flink/usrlib: the JobManager does not see a jar of the image there".to_owned(),
+            "copy the jar into another directory of the image, such as /opt/flink/jobs, and write that path here".to_owned(),
         ),
         FaultKind::MissingJobFile { script, source } => (
             format!(
@@ -220,7 +226,12 @@ fn check_jar(subject: &Subject<'_>, deployment: &Object, findings: &mut Findings
     };
     let path = jar.text.trim().strip_prefix("local://").unwrap_or("");
     let is_literal = path.ends_with(".jar") && !path.contains(['$', '{', '<']);
-    if !is_literal || may_be_of_flink(path) || deployment.volume(path).is_some() {
+    // KY018 reports a missing third slash.
+    if !is_literal
+        || deployment.host_of_local_jar().is_some()
+        || may_be_of_flink(path)
+        || deployment.volume(path).is_some()
+    {
         return;
     }
 

@@ -123,6 +123,8 @@ mod ky020_other_namespace;
 mod ky021_unread_archive;
 mod ky022_reporter_without_factory;
 mod ky023_missing_permission;
+mod ky024_replaced_template_entry;
+mod ky025_refused_operator_option;
 mod less_costly;
 pub mod list;
 mod live;

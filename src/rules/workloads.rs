@@ -27,14 +27,29 @@ pub(super) const fn pod_severity(own_image: Option<&String>) -> Severity {
 /// KY009
 pub(super) fn report_refused_values(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for (fault, kind) in faults(subject) {
-        if let WorkloadFault::Refused { problem, help }
-        | WorkloadFault::Incomplete { problem, help } = kind
-        {
-            let message = format!("{problem}: the API server refuses the object");
-            findings
-                .at(Severity::Error, fault.place, message)
-                .also(fault.other_places.iter().copied(), "refused, too")
-                .help(help.clone());
+        let (problem, effect, help) = match kind {
+            WorkloadFault::Refused { problem, help }
+            | WorkloadFault::Incomplete { problem, help } => {
+                (problem, "the API server refuses the object", help.as_str())
+            }
+            WorkloadFault::RefusedByOperator { problem, help } => {
+                (problem, "the operator refuses the object", *help)
+            }
+            WorkloadFault::RefusedPods { problem, help } => {
+                (problem, "Kubernetes refuses the pods", *help)
+            }
+            _ => continue,
+        };
+        let finding = findings
+            .at(Severity::Error, fault.place, format!("{problem}: {effect}"))
+            .also(fault.other_places.iter().copied(), "refused, too")
+            .help(help);
+        // A program or the operator's defaults can complete a FlinkDeployment.
+        if matches!(
+            kind,
+            WorkloadFault::RefusedByOperator { .. } | WorkloadFault::RefusedPods { .. }
+        ) {
+            finding.rests_on_missing();
         }
     }
 }

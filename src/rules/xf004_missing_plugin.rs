@@ -134,9 +134,16 @@ fn report_absent_hadoop(findings: &mut Findings<'_>, entry: &Entry, scheme: &str
 /// The jars of plugins that the containers enable. `None` if the file does not show it, or if only
 /// TaskManagers read the configuration: the one of the JobManager has the same directories.
 fn container_plugins<'a>(subject: &'a Subject<'_>) -> Option<&'a Vec<String>> {
-    // `containerized.master.env.ENABLE_BUILT_IN_PLUGINS` sets the variable, too.
+    // `containerized.master.env.ENABLE_BUILT_IN_PLUGINS` sets the variable, too. Another directory
+    // for plugins or another start script can bring any plugin.
     let mut keys = subject.config.entries.iter().map(|entry| &entry.key);
-    if keys.any(|key| key.ends_with("ENABLE_BUILT_IN_PLUGINS") || key.ends_with(HADOOP_CLASSPATH)) {
+    let endings = [
+        "ENABLE_BUILT_IN_PLUGINS",
+        "FLINK_PLUGINS_DIR",
+        HADOOP_CLASSPATH,
+        "kubernetes.entry.path",
+    ];
+    if keys.any(|key| endings.iter().any(|ending| key.ends_with(ending))) {
         return None;
     }
 

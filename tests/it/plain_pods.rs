@@ -41,7 +41,7 @@ fn properties(text: &str) -> String {
 }
 
 /// The errors and warnings of a repository, each with its help.
-fn findings(files: &[(&str, &str)]) -> String {
+pub(crate) fn findings(files: &[(&str, &str)]) -> String {
     let directory = repository(&[&[(".git/HEAD", "")], files].concat());
     let report = validate(
         directory.path(),
@@ -448,4 +448,17 @@ fn a_patch_needs_neither_command_nor_address() {
 fn kyverno_can_assign_a_user() {
     let page = ("README.md", "Kyverno sets the user.");
     assert_eq!(check_with(&secured("runAsNonRoot: true"), &[page]), "");
+}
+
+#[test]
+fn an_annotation_needs_quotes() {
+    let text = objects(ADDRESS, ADDRESS).replacen(
+        "metadata: {labels",
+        "metadata: {annotations: {prometheus.io/scrape: true}, labels",
+        1,
+    );
+    expect![[r#"
+        error KY009: each value in `annotations` must be a text: the API server refuses the object
+          put it in quotes"#]]
+    .assert_eq(&check_with(&text, &[]));
 }

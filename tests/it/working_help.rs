@@ -111,7 +111,7 @@ fn only_one_container_gets_the_name_of_the_main_one() {
         "",
         "podTemplate: {spec: {containers: [{name: a}, {name: b}]}}",
     );
-    assert!(first_help("KY013", "wren.yaml", &manifest).starts_with("keep one container"));
+    assert!(first_help("KY013", "wren.yaml", &manifest).contains("keep one container"));
 }
 
 #[test]

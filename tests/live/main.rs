@@ -34,6 +34,8 @@ mod network;
 mod next_leader;
 mod on_call;
 mod on_yarn;
+#[path = "../it/operator_cases.rs"]
+mod operator_cases;
 mod outages;
 mod past;
 mod play;

@@ -7,5 +7,6 @@
   <packaging>pom</packaging>
   <dependencies>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-kubernetes-operator</artifactId><version>${release}</version></dependency>
+    <dependency><groupId>org.apache.flink</groupId><artifactId>flink-kubernetes-standalone</artifactId><version>${release}</version></dependency>
   </dependencies>
 </project>

@@ -23,7 +23,10 @@ const PROGRAMS: [&str; 4] = ["py", "js", "ts", "go"];
 const SPEC_ACCESSES: [&str; 4] = ["[\"spec\"]", "['spec']", ".spec.", ".Spec."];
 
 /// Parts of options that a FlinkDeployment can leave to the operator's default configuration.
-const NEEDED_OPTIONS: [&str; 5] = [
+const NEEDED_OPTIONS: [&str; 8] = [
+    "high-availability.storageDir",
+    "kubernetes.secrets",
+    "raw-http-enabled",
     "checkpoints.dir",
     "checkpointing.dir",
     "savepoints.dir",

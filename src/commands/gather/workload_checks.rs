@@ -12,8 +12,8 @@ use super::project_image::base_image;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage};
 use crate::config::manifest::{
-    ContainerFault, DerivedImage, FaultKind, Manifest, SecurityFault, ServiceFault, WorkloadFault,
-    absent_plugins_of_base, contains_any, file_name,
+    ContainerFault, DerivedImage, FaultKind, MERGE_BY_NAME, Manifest, SecurityFault, ServiceFault,
+    WorkloadFault, absent_plugins_of_base, contains_any, file_name,
 };
 use crate::io::{Bounds, ConfigFile};
 use std::cell::LazyCell;
@@ -82,6 +82,7 @@ fn is_confirmed(fault: &WorkloadFault, read_project: impl Fn() -> Option<Arc<Pro
         } => !shows(&|project| {
             project.may_add_key(key) || project.has_key_in_template(config_map, key)
         }),
+        WorkloadFault::ReplacedEntry { .. } => !shows(&Project::may_merge_by_name),
         WorkloadFault::UnusedConfigMap { name, .. } => {
             shows(&|project| !project.may_use_config_map(name))
         }
@@ -300,6 +301,14 @@ impl Project {
                 && contains_any(text, &FIELDS)
                 || text.contains("fluxcd.io") && contains_any(text, &["images:", "patches"])
         })
+    }
+
+    /// True if the option stands outside of FlinkDeployments, for example in the operator's
+    /// defaults.
+    fn may_merge_by_name(&self) -> bool {
+        let name = MERGE_BY_NAME.rsplit('.').next().unwrap_or_default();
+        let mut documents = self.texts().flat_map(|text| text.split("\n---"));
+        documents.any(|document| document.contains(name) && !document.contains("flinkVersion:"))
     }
 
     /// True if the project mentions a program that adds `runAsUser` to pods.

@@ -386,7 +386,8 @@ fn configs_of_containers(manifest: &Manifest) -> HashMap<usize, usize> {
     pairs.collect()
 }
 
-/// Kubernetes accepts only texts as the values of variables.
+/// Kubernetes accepts only texts as the values of variables. `operator_spec.rs` checks those of a
+/// FlinkDeployment.
 fn unquoted_variables(container: &FlinkContainer) -> impl Iterator<Item = ContainerFault> {
     let object = container.object.as_ref();
     let is_checked = object.is_some_and(|object| !object.kind.starts_with("Flink"));

@@ -149,7 +149,7 @@ fn fields_of(kind: &str) -> Option<&'static [Field]> {
 }
 
 /// Fields of the operator that Kubernetes has nowhere.
-const ONLY_OPERATOR: [&str; 2] = ["flinkConfiguration", "podTemplate"];
+pub(super) const ONLY_OPERATOR: [&str; 2] = ["flinkConfiguration", "podTemplate"];
 
 /// Fields of `metadata`, which people forget to indent.
 const METADATA: [&str; 4] = ["annotations", "labels", "name", "namespace"];

@@ -9,8 +9,11 @@ use super::image::{ImageVersion, known_text};
 use super::memory_limit::MemoryLimit;
 use super::mount_text::mount_parts;
 use super::object::Object;
+use super::operator_pods::may_add_plugins;
+use super::operator_spec::operator_faults;
 use super::placed_text::PlacedText;
-use super::plain_jars::is_plain_jar;
+use super::plain_jars::may_have_jars;
+use super::pod_templates::{MAIN_CONTAINER, templates};
 use super::port_name::refused_port_name;
 use super::process::{FlinkProcess, ImageMaker};
 use super::process_variables::{MOST_VARIABLES, read_variables};
@@ -184,14 +187,6 @@ fn plugins_of(variables: &[ContainerVariable]) -> Vec<String> {
         .collect()
 }
 
-/// True if a volume at this path can bring jars for Flink itself.
-fn may_have_jars(path: &str) -> bool {
-    let path = path.trim_end_matches('/');
-    let mut directories = ["/opt/flink/lib", "/opt/flink/plugins"].into_iter();
-    !is_plain_jar(path)
-        && directories.any(|directory| path.starts_with(directory) || directory.starts_with(path))
-}
-
 /// The containers of a file, and what it says about all of its services.
 #[derive(Debug, Default)]
 pub(super) struct FlinkContainers {
@@ -305,10 +300,7 @@ impl FlinkContainers {
         part: Part<'_>,
         processes: &mut [(&str, FlinkProcess)],
     ) {
-        if object.kind == "FlinkDeployment" {
-            self.add_operator_pods(object, part);
-        }
-        self.workload_faults.extend(kind_of_other_operator(part));
+        self.add_operator_object(object, part);
         let Some(pod) = pod_spec(&object.kind, part) else {
             return;
         };
@@ -368,9 +360,17 @@ impl FlinkContainers {
             self.add(found);
         }
     }
-}
 
-impl FlinkContainers {
+    fn add_operator_object(&mut self, object: &Arc<Object>, part: Part<'_>) {
+        if object.kind == "FlinkDeployment" {
+            self.add_operator_pods(object, part);
+        }
+        if self.workload_faults.len() < MOST_CONTAINERS {
+            self.workload_faults.extend(operator_faults(object, part));
+        }
+        self.workload_faults.extend(kind_of_other_operator(part));
+    }
+
     /// Reads the variables that the pod templates of a FlinkDeployment add to its containers.
     fn add_operator_pods(&mut self, object: &Arc<Object>, part: Part<'_>) {
         let Some(image) = part.at(&["spec", "image"]).and_then(PlacedText::of) else {
@@ -380,28 +380,20 @@ impl FlinkContainers {
             return;
         };
 
-        let templates = [
-            &["spec", "podTemplate", "spec"][..],
-            &["spec", "jobManager", "podTemplate", "spec"],
-            &["spec", "taskManager", "podTemplate", "spec"],
-        ];
-        let pods: Vec<Part<'_>> = templates.iter().filter_map(|path| part.at(path)).collect();
+        let templates = part.get("spec").into_iter().flat_map(templates);
+        let pods: Vec<Part<'_>> = templates
+            .filter_map(|template| template.get("spec"))
+            .collect();
         let mut jars = Vec::new();
         let mut shows_plugins = image_maker == ImageMaker::Flink && !image.text.contains("hadoop");
         for pod in pods.iter().copied() {
-            // Volumes and further containers can bring jars.
-            shows_plugins &= ["volumes", "initContainers"]
-                .iter()
-                .all(|key| pod.get(key).is_none());
             for container in list(pod, "containers") {
                 jars.extend(plugins_of(&owned_variables(container.get("env"))));
-                shows_plugins &= container.get("image").is_none()
-                    && container.get("envFrom").is_none()
-                    && container.get("command").is_none();
+                shows_plugins &= !may_add_plugins(container);
                 let name = container.get("name").and_then(Part::text);
                 let has_room = self.has_room();
                 // The others are sidecars.
-                if name != Some("flink-main-container") || !has_room {
+                if name != Some(MAIN_CONTAINER) || !has_room {
                     continue;
                 }
                 self.port_faults.extend(refused_port_name(container));

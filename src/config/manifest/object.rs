@@ -4,16 +4,15 @@ use super::container_fault::removed_api;
 use super::fields::{UnknownField, find_field, unknown_fields};
 use super::image::ImageVersion;
 use super::placed_text::PlacedText;
+use super::pod_templates::{JOB_MANAGER, MAIN_CONTAINER, TASK_MANAGER, find_in_pods, shows_pods};
 use super::process::ImageMaker;
 use super::spec_options::{SpecOption, spec_options};
 use super::workload::{has_one_host, image_maker, is_on_desktop};
+use crate::config::placeholder::has_placeholder;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
-
-/// What the operator calls the container of Flink. Others are beside it.
-const MAIN_CONTAINER: &str = "flink-main-container";
 
 /// The kinds of the Flink Kubernetes operator that contain a configuration.
 const KINDS: [&str; 3] = [
@@ -22,7 +21,7 @@ const KINDS: [&str; 3] = [
     "FlinkBlueGreenDeployment",
 ];
 
-/// A volume that is mounted into the JobManager's pod.
+/// A volume that is mounted into the container of Flink.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Mount {
     path: String,
@@ -69,6 +68,8 @@ pub struct Object {
     pub has_job: bool,
     /// `spec.job.jarURI`.
     pub jar_uri: Option<PlacedText>,
+    /// `spec.job.savepointTriggerNonce`.
+    pub savepoint_nonce: Option<PlacedText>,
     /// `spec.job.entryClass`.
     pub entry_class: Option<PlacedText>,
     /// True if `entryClass` or `args` start a Python job. Flink then does not open the jar.
@@ -97,7 +98,9 @@ pub struct Object {
     pub(super) removed_api: Option<(&'static str, Span)>,
     /// True for a `Job` that says after how many failures it ends.
     pub(super) has_backoff_limit: bool,
-    mounts: Vec<Mount>,
+    job_manager_mounts: Vec<Mount>,
+    /// `None` if another program fills in a template.
+    task_manager_mounts: Option<Vec<Mount>>,
 }
 
 /// The API versions in the CRDs of the Flink Kubernetes operator. Only its first builds had the second one.
@@ -146,6 +149,16 @@ fn has_job(spec: Part<'_>) -> bool {
     find_field(spec, "job").is_some_and(|job| !job.is_null())
 }
 
+/// The `spec` of an operator's object. A FlinkBlueGreenDeployment has a template of the two
+/// FlinkDeployments that it becomes.
+pub(super) fn spec_of<'a>(kind: &str, object: Part<'a>) -> Option<Part<'a>> {
+    if kind == "FlinkBlueGreenDeployment" {
+        object.at(&["spec", "template", "spec"])
+    } else {
+        object.get("spec").filter(|_| kind.starts_with("Flink"))
+    }
+}
+
 impl Object {
     /// A ConfigMap about which nothing else is known.
     pub(super) fn config_map() -> Self {
@@ -165,12 +178,7 @@ impl Object {
         let refused_kind = Some(written_kind).filter(|written| written.text != known_kind);
         let kind = foreign_kind(map).unwrap_or(known_kind);
 
-        // A FlinkBlueGreenDeployment has a template of the two FlinkDeployments that it becomes.
-        let spec = if kind == "FlinkBlueGreenDeployment" {
-            map.at(&["spec", "template", "spec"])
-        } else {
-            map.get("spec").filter(|_| kind.starts_with("Flink"))
-        };
+        let spec = spec_of(&kind, map);
         let text = |path: &str| PlacedText::of_field(find_field(spec?, path)?);
         let memory = |process| memory_field(&kind, spec?, process);
 
@@ -194,11 +202,12 @@ impl Object {
             containers_without_image: spec.map_or_else(Vec::new, containers_without_image),
             has_job: spec.is_some_and(has_job),
             jar_uri: text("job.jarURI"),
+            savepoint_nonce: text("job.savepointTriggerNonce"),
             entry_class: text("job.entryClass"),
             starts_python: spec.is_some_and(starts_python),
             deployment_name: text("deploymentName"),
             cluster: None,
-            memory: ["jobManager", "taskManager"].map(memory),
+            memory: [JOB_MANAGER, TASK_MANAGER].map(memory),
             options: options.unwrap_or_default(),
             unknown_fields: if is_of_emr {
                 Vec::new()
@@ -210,7 +219,10 @@ impl Object {
             has_backoff_limit: map.at(&["spec", "backoffLimit"]).is_some(),
             is_for_pod: false,
             is_in_template: false,
-            mounts: spec.map_or_else(Vec::new, job_manager_mounts),
+            job_manager_mounts: process_mounts(spec, JOB_MANAGER),
+            task_manager_mounts: spec
+                .is_some_and(shows_pods)
+                .then(|| process_mounts(spec, TASK_MANAGER)),
             refused_kind,
             kind,
         })
@@ -264,9 +276,22 @@ impl Object {
         images.any(|image| !image.contains('$') && image_maker(image) == Some(ImageMaker::Flink))
     }
 
+    /// `opt` for the `jarURI` `local://opt/a.jar`, which lacks a slash.
+    pub fn host_of_local_jar(&self) -> Option<&str> {
+        let (host, _) = self
+            .jar_uri
+            .as_ref()?
+            .text
+            .strip_prefix("local://")?
+            .split_once('/')?;
+        let is_directory = !["", "localhost"].contains(&host)
+            && host.chars().all(|c| c.is_ascii_lowercase() || c == '-');
+        is_directory.then_some(host)
+    }
+
     /// True if the JobManager mounts any volume.
     pub fn has_volumes(&self) -> bool {
-        !self.mounts.is_empty()
+        !self.job_manager_mounts.is_empty()
     }
 
     /// True if the operator writes a field of the object over this option.
@@ -284,20 +309,23 @@ impl Object {
 
     /// The kind of volume that a path of the JobManager is on. `None` for the disk of its container.
     pub fn volume(&self, path: &str) -> Option<&str> {
-        let contains_path = |mount: &&Mount| {
-            let rest = path.strip_prefix(mount.path.trim_end_matches('/'));
-            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-        };
-        let mounts = self.mounts.iter().filter(contains_path);
-        mounts
-            .max_by_key(|mount| mount.path.len())
-            .map(|mount| mount.volume_kind.as_str())
+        volume_kind(&self.job_manager_mounts, path)
+    }
+
+    /// True if the JobManager has a path on a volume that pods can share, and the TaskManagers have
+    /// it on their own disks.
+    pub fn has_volume_only_in_job_manager(&self, path: &str) -> bool {
+        matches!(self.volume(path), Some("persistentVolumeClaim" | "nfs"))
+            && self
+                .task_manager_mounts
+                .as_ref()
+                .is_some_and(|mounts| matches!(volume_kind(mounts, path), None | Some("emptyDir")))
     }
 
     /// For an object whose pod templates are only known in part. Each path can then be on a volume.
     pub(super) fn forget_pod_templates(&mut self) {
         self.containers_without_image.clear();
-        self.mounts = vec![Mount {
+        self.job_manager_mounts = vec![Mount {
             path: "/".to_owned(),
             volume_kind: "volume".to_owned(),
         }];
@@ -333,38 +361,41 @@ fn data_keys(object: Part<'_>) -> Vec<String> {
     keys.map(str::to_owned).collect()
 }
 
-fn job_manager_mounts(spec: Part<'_>) -> Vec<Mount> {
-    let templates = [&["podTemplate"][..], &["jobManager", "podTemplate"]];
+/// What the pods of `jobManager` or `taskManager` mount.
+fn process_mounts(spec: Option<Part<'_>>, process: &str) -> Vec<Mount> {
+    let templates = [&["podTemplate"][..], &[process, "podTemplate"]];
     let pods = templates
         .iter()
-        .filter_map(|path| spec.at(path)?.get("spec"));
+        .filter_map(|path| spec?.at(path)?.get("spec"));
     pods.flat_map(pod_mounts).collect()
 }
 
-/// Containers that Kubernetes refuses. With several templates, the operator merges their containers.
-fn containers_without_image(spec: Part<'_>) -> Vec<PlacedText> {
-    let paths = [
-        &["podTemplate"][..],
-        &["jobManager", "podTemplate"],
-        &["taskManager", "podTemplate"],
-    ];
-    let templates: Vec<Part<'_>> = paths.iter().filter_map(|path| spec.at(path)).collect();
-    let [template] = &templates[..] else {
-        return Vec::new();
+/// The kind of the volume that contains a path.
+fn volume_kind<'a>(mounts: &'a [Mount], path: &str) -> Option<&'a str> {
+    let contains_path = |mount: &&Mount| {
+        let rest = path.strip_prefix(mount.path.trim_end_matches('/'));
+        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     };
-
-    let containers = template
-        .get("spec")
-        .into_iter()
-        .flat_map(|pod| list(pod, "containers"));
-    let without_image = containers.filter(|container| container.get("image").is_none());
-    without_image
-        .filter_map(|container| PlacedText::of(container.get("name")?))
-        .filter(|name| name.text != MAIN_CONTAINER)
-        .collect()
+    let innermost = mounts
+        .iter()
+        .filter(contains_path)
+        .max_by_key(|mount| mount.path.len())?;
+    Some(&innermost.volume_kind)
 }
 
-/// What the container of the JobManager mounts.
+/// The names of containers that Kubernetes refuses.
+fn containers_without_image(spec: Part<'_>) -> Vec<PlacedText> {
+    find_in_pods(spec, |pod, _| {
+        pod.list("containers")
+            .into_iter()
+            .filter(|container| container.lacks("image") && !container.is_main_container())
+            .filter_map(|container| PlacedText::of(container.get("name")?))
+            .filter(|name| !has_placeholder(&name.text))
+            .collect()
+    })
+}
+
+/// What the container of Flink mounts.
 fn pod_mounts(pod: Part<'_>) -> Vec<Mount> {
     let text = |part: Part<'_>, key: &str| part.get(key).and_then(Part::text).map(str::to_owned);
 

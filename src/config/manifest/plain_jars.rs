@@ -45,3 +45,11 @@ pub fn is_directory_for_jars(path: &str) -> bool {
     path.trim_end_matches('/') == "/opt/flink"
         || !path.ends_with(".jar") && contains_any(&path.replace("usrlib", ""), &WORDS)
 }
+
+/// True if a volume at this path can bring jars for Flink itself.
+pub(super) fn may_have_jars(path: &str) -> bool {
+    let path = path.trim_end_matches('/');
+    let mut directories = ["/opt/flink/lib", "/opt/flink/plugins"].into_iter();
+    !is_plain_jar(path)
+        && directories.any(|directory| path.starts_with(directory) || directory.starts_with(path))
+}

@@ -33,6 +33,8 @@ pub enum ClosedPort {
     RandomJobManagerPort,
     /// Only a JobManager has the web UI.
     WebPortOfTaskManager,
+    /// The TaskManagers of a FlinkDeployment get a probe that is meant for the JobManager.
+    WebPortInCommonTemplate,
     /// No metrics reporter is configured.
     NoReporter,
 }

@@ -16,6 +16,15 @@ pub enum WorkloadFault {
     Refused { problem: String, help: String },
     /// The API server refuses the object, unless a patch of kustomize adds something.
     Incomplete { problem: String, help: String },
+    /// The Flink Kubernetes operator refuses a value of a FlinkDeployment.
+    RefusedByOperator { problem: String, help: &'static str },
+    /// The API server accepts a FlinkDeployment, and refuses the pods that are made from it.
+    RefusedPods { problem: String, help: &'static str },
+    /// The template of `process`, such as `taskManager`, replaces an entry of the common template.
+    /// The caller checks whether the project's operator merges lists by name.
+    ReplacedEntry { lost: String, process: &'static str },
+    /// The operator mounts an empty volume over the jar of the job.
+    HiddenUserJar,
     /// A pod needs a key that its ConfigMap lacks. The caller checks whether a script adds the key.
     MissingKey {
         config_map: String,

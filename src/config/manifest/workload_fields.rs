@@ -136,7 +136,7 @@ pub(super) fn unknown_field(kind: &str, object: Part<'_>) -> Option<ContainerFau
         .or_else(|| unknown_in_pod(pod_spec(kind, object)?))
 }
 
-fn unknown_in_pod(pod: Part<'_>) -> Option<ContainerFault> {
+pub(super) fn unknown_in_pod(pod: Part<'_>) -> Option<ContainerFault> {
     let in_volume = |volume: Part<'_>| {
         unknown_in(volume, &VOLUME).or_else(|| unknown_in(volume.get("configMap")?, &CONFIG_MAP))
     };

@@ -42,6 +42,12 @@ pub(super) fn workload_refusals(kind: &str, object: Part<'_>) -> Vec<ContainerFa
     faults.extend(metadata.and_then(|owner| refused_name(owner, incomplete)));
     let template = object.at(&["spec", "template", "metadata"]);
     faults.extend(metadata.into_iter().chain(template).find_map(refused_label));
+    faults.extend(
+        object
+            .at(&["spec", "template"])
+            .into_iter()
+            .flat_map(unquoted_in_template),
+    );
     faults.extend(restart_policy(kind, object, pod));
     if WITH_SELECTOR.contains(&kind) {
         faults.extend(selector(object));
@@ -95,7 +101,7 @@ fn refused_values(pod: Part<'_>) -> Vec<ContainerFault> {
     faults
 }
 
-fn refused(place: Span, problem: String, help: impl Into<String>) -> ContainerFault {
+pub(super) fn refused(place: Span, problem: String, help: impl Into<String>) -> ContainerFault {
     let help = help.into();
     ContainerFault::of_workload(WorkloadFault::Refused { problem, help }, place)
 }
@@ -213,15 +219,21 @@ fn repeated<'a>(
     key: &str,
     items_name: &str,
 ) -> Option<ContainerFault> {
-    let mut seen = std::collections::HashSet::new();
-    let mut values = items.filter_map(|item| literal(item.get(key)?));
-    let second = values.find(|value| !seen.insert(value.text.clone()))?;
+    let second = first_repeated(items.filter_map(|item| item.get(key)))?;
     let problem = format!("two {items_name} have `{key}: {}`", second.text);
     Some(incomplete(
         second.span,
         problem,
         "change or remove one of them",
     ))
+}
+
+/// The first value that an earlier one equals.
+pub(super) fn first_repeated<'a>(values: impl Iterator<Item = Part<'a>>) -> Option<PlacedText> {
+    let mut seen = std::collections::HashSet::new();
+    values
+        .filter_map(literal)
+        .find(|value| !seen.insert(value.text.clone()))
 }
 
 fn refused_name(
@@ -248,7 +260,7 @@ fn refused_label(metadata: Part<'_>) -> Option<ContainerFault> {
     Some(refused(value.span, problem, help))
 }
 
-fn wrong_type(container: Part<'_>) -> Option<ContainerFault> {
+pub(super) fn wrong_type(container: Part<'_>) -> Option<ContainerFault> {
     for key in ["command", "args", "env", "ports", "volumeMounts"] {
         let Some(value) = container.get(key) else {
             continue;
@@ -257,7 +269,12 @@ fn wrong_type(container: Part<'_>) -> Option<ContainerFault> {
         let has_values = value.pairs().any(|(_, item)| !item.is_null());
         if has_values || literal(value).is_some() {
             let problem = format!("`{key}` is no list");
-            return Some(refused(value.span(), problem, "begin each entry with `- `"));
+            let help = if ["command", "args"].contains(&key) {
+                "write each argument on a line of its own, behind `- ` and in quotes"
+            } else {
+                "begin each entry with `- `"
+            };
+            return Some(refused(value.span(), problem, help));
         }
     }
 
@@ -276,6 +293,36 @@ fn wrong_type(container: Part<'_>) -> Option<ContainerFault> {
     Some(refused(quoted.span(), problem, "remove the quotes"))
 }
 
+/// Reports values such as that of `prometheus.io/scrape: true` in the template of a pod.
+pub(super) fn unquoted_in_template(template: Part<'_>) -> Vec<ContainerFault> {
+    let maps = [
+        ("metadata", "annotations"),
+        ("metadata", "labels"),
+        ("spec", "nodeSelector"),
+    ];
+    maps.into_iter()
+        .filter_map(|(owner, key)| Some(unquoted_in_map(template.get(owner)?, key)))
+        .flatten()
+        .collect()
+}
+
+/// Reports the numbers and truth values in the map `key`, which takes only texts.
+pub(super) fn unquoted_in_map(owner: Part<'_>, key: &str) -> Vec<ContainerFault> {
+    let pairs = owner.get(key).into_iter().flat_map(Part::pairs).take(50);
+    pairs
+        .filter(|(name, value)| {
+            is_number_or_truth_value(*value) && !name.text().is_some_and(is_sensitive)
+        })
+        .map(|(_, value)| {
+            refused(
+                value.span(),
+                format!("each value in `{key}` must be a text"),
+                "put it in quotes",
+            )
+        })
+        .collect()
+}
+
 /// kubectl keeps a date and a time as texts.
 fn is_number_or_truth_value(word: Part<'_>) -> bool {
     let text = word.text().unwrap_or("").trim_start_matches('-');
@@ -286,13 +333,16 @@ fn is_number_or_truth_value(word: Part<'_>) -> bool {
 fn refused_unit(container: Part<'_>) -> Option<ContainerFault> {
     ["limits", "requests"].into_iter().find_map(|section| {
         let size = PlacedText::of(container.at(&["resources", section, "memory"])?)?;
-        let unit = size
-            .text
-            .trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
-        let is_size = unit.len() < size.text.len() && unit.bytes().all(|b| b.is_ascii_alphabetic());
-        let problem = format!("Kubernetes has no unit `{unit}`");
-        (is_size && !UNITS.contains(&unit)).then(|| refused(size.span, problem, "use `Mi` or `Gi`"))
+        let problem = format!("Kubernetes has no unit `{}`", unknown_unit(&size.text)?);
+        Some(refused(size.span, problem, "use `Mi` or `Gi`"))
     })
+}
+
+/// `g` for `2g`. `None` for `2Gi`, and for a text that is no size.
+pub(super) fn unknown_unit(size: &str) -> Option<&str> {
+    let unit = size.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
+    let is_size = unit.len() < size.len() && unit.bytes().all(|b| b.is_ascii_alphabetic());
+    (is_size && !UNITS.contains(&unit)).then_some(unit)
 }
 
 fn request_above_limit(container: Part<'_>) -> Option<ContainerFault> {

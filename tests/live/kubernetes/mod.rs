@@ -11,6 +11,7 @@ mod layouts;
 mod many_jobs;
 mod next_leader;
 mod operator;
+mod operator_pods;
 mod pair;
 mod permissions;
 mod pod_proxy;

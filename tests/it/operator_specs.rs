@@ -1,0 +1,165 @@
+//! The values and the pod templates of FlinkDeployments.
+
+use crate::given_files::{repository, validate};
+use crate::operator_cases::{case, cases, deployment};
+use crate::plain_pods::findings;
+use expect_test::{expect, expect_file};
+use serde_json::Value;
+
+fn yaml(object: &Value) -> String {
+    serde_yaml::to_string(object).expect("YAML")
+}
+
+fn check(object: &Value, others: &[(&str, &str)]) -> String {
+    findings(&[&[("orders.yaml", yaml(object).as_str())], others].concat())
+}
+
+/// The messages of one rule, with its infos.
+fn messages(object: &Value, rule: &str) -> String {
+    let directory = repository(&[("orders.yaml", &yaml(object))]);
+    let report = validate(directory.path(), &["--select", rule, "orders.yaml"]).json();
+    let all = report["diagnostics"].as_array().expect("findings").iter();
+    all.filter_map(|finding| finding["message"].as_str())
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
+#[test]
+fn only_the_correct_cases_have_no_finding() {
+    let mut sections = Vec::new();
+    for (heading, object) in cases() {
+        let found = check(&object, &[]);
+        assert_eq!(
+            found.is_empty(),
+            heading.starts_with("accepted, correct"),
+            "{heading}\n{found}"
+        );
+        if !found.is_empty() {
+            sections.push(format!("== {heading}\n{found}\n"));
+        }
+    }
+    expect_file!["../../fixtures/operator/cases.out"].assert_eq(&sections.join("\n"));
+}
+
+#[test]
+fn the_operators_defaults_can_merge_by_name() {
+    let values = "defaultConfiguration:\n  flink-conf.yaml: |\n    kubernetes.operator.pod-template.merge-arrays-by-name: true\n";
+    assert_eq!(
+        check(
+            &case("a variable replaces another"),
+            &[("operator/values.yaml", values)]
+        ),
+        ""
+    );
+}
+
+#[test]
+fn a_patch_can_add_the_volume() {
+    let kustomization = "resources: [orders.yaml]
+patches:
+- target: {kind: FlinkDeployment}
+  patch: '[{op: add, path: /spec/podTemplate/spec/volumes, value: [{name: data}]}]'
+";
+    assert_eq!(
+        check(
+            &case("a mount without a volume"),
+            &[("kustomization.yaml", kustomization)]
+        ),
+        ""
+    );
+}
+
+#[test]
+fn placeholders_are_not_refused() {
+    let object = deployment(
+        "imagePullPolicy: PULL_POLICY
+job: {parallelism: '${PARALLELISM}', args: $ARGS, jarURI: 'local://${JAR}'}
+podTemplate: {spec: {containers: [{MAIN, volumeMounts: [{name: data, mountPath: /data}]}], volumes: $VOLUMES}}",
+    );
+    assert_eq!(check(&object, &[]), "");
+}
+
+#[test]
+fn a_session_job_has_the_same_types() {
+    let job = "apiVersion: flink.apache.org/v1beta1
+kind: FlinkSessionJob
+metadata: {name: orders}
+spec:
+  deploymentName: shared
+  job: {jarURI: 'https://repo.example/orders.jar', parallelism: '2'}
+";
+    expect![[r#"
+        error KY009: `job.parallelism` must be a number: the API server refuses the object
+          remove the quotes"#]]
+    .assert_eq(&findings(&[("job.yaml", job)]));
+}
+
+#[test]
+fn flink_2_takes_no_key_that_is_a_prefix() {
+    let mut object = deployment(
+        "flinkConfiguration:
+  state.backend: rocksdb
+  state.backend.incremental: 'true'
+  job.autoscaler.target.utilization: '0.6'
+  job.autoscaler.target.utilization.boundary: '0.2'",
+    );
+    assert_eq!(messages(&object, "KY025"), "");
+
+    object["spec"]["flinkVersion"] = "v2_0".into();
+    expect!["`state.backend` is a prefix of `state.backend.incremental`: operator 1.12 and later do not start Flink 2 with both"].assert_eq(&messages(&object, "KY025"));
+}
+
+#[test]
+fn only_a_volume_for_jars_can_bring_a_plugin() {
+    let change = "image: flink:1.19.1
+flinkConfiguration: {state.checkpoints.dir: 's3://flink/checkpoints'}
+podTemplate: {spec: {containers: [{MAIN, volumeMounts: [{name: a, mountPath: /data}]}], volumes: [{name: a}]}}";
+
+    expect!["no plugin for s3:// is installed: Flink cannot open this path"]
+        .assert_eq(&messages(&deployment(change), "XF004"));
+    assert_eq!(
+        messages(
+            &deployment(&change.replace("/data", "/opt/flink/plugins/s3")),
+            "XF004"
+        ),
+        ""
+    );
+}
+
+#[test]
+fn the_operators_defaults_can_have_what_is_missing() {
+    for (title, option) in [
+        (
+            "a rollback without high availability",
+            "high-availability.storageDir: s3://flink/ha\n    high-availability.type: kubernetes",
+        ),
+        (
+            "a jar from plain HTTP",
+            "user.artifacts.raw-http-enabled: true",
+        ),
+    ] {
+        let values = format!("defaultConfiguration:\n  flink-conf.yaml: |\n    {option}\n");
+        assert_eq!(
+            check(&case(title), &[("operator/values.yaml", &values)]),
+            ""
+        );
+    }
+}
+
+#[test]
+fn each_object_of_a_file_has_its_own_way_to_merge() {
+    let objects =
+        ["variables merged by name", "a variable replaces another"].map(|title| yaml(&case(title)));
+    assert!(findings(&[("all.yaml", &objects.join("---\n"))]).starts_with("warning KY024"));
+}
+
+#[test]
+fn a_program_can_fill_in_the_object() {
+    let script = "job = load('orders.yaml')\njob['spec']['job']['parallelism'] = 4\n";
+    assert_eq!(check(&case("no parallelism"), &[("deploy.py", script)]), "");
+
+    let template = deployment(
+        "podTemplate: {spec: {containers: [{name: logs, image: null}, {name: '${NAME}'}]}}",
+    );
+    assert_eq!(check(&template, &[]), "");
+}
