@@ -54,7 +54,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let mut features = upgrade_mode(object)
         .into_iter()
         .chain(savepoint_trigger(subject, object));
-    let Some((feature, Missing { what, help })) = features.find_map(|feature| {
+    let Some((feature, Missing { what, options })) = features.find_map(|feature| {
         missing_directory(subject, feature.directories).map(|missing| (feature, missing))
     }) else {
         return;
@@ -67,7 +67,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let finding = findings
         .at(Severity::Error, feature.place, message)
         .help(format!(
-            "{help} in `spec.flinkConfiguration`, unless the operator's defaults do{}",
+            "set {options} in `spec.flinkConfiguration`, unless the operator's defaults do{}",
             storage_hint_text(subject)
         ));
     if object.is_deployment() {
@@ -125,7 +125,8 @@ fn savepoint_trigger(subject: &Subject<'_>, object: &Object) -> Option<Feature> 
 /// What a feature needs and the configuration does not have.
 struct Missing {
     what: &'static str,
-    help: String,
+    /// All options to add, each with an example of its value.
+    options: String,
 }
 
 fn missing_directory(subject: &Subject<'_>, needed: &[RenamedOption]) -> Option<Missing> {
@@ -140,22 +141,25 @@ fn missing_directory(subject: &Subject<'_>, needed: &[RenamedOption]) -> Option<
         let value = own.map(Entry::text).or_else(of_cluster);
         value.is_some_and(|value| !value.trim().is_empty())
     };
-    let set_option = |keys: RenamedOption, directory: &str| {
+    let option_text = |keys: RenamedOption, directory: &str| {
         format!(
-            "set `{}: {}`",
+            "`{}: {}`",
             key_in(keys, subject.version()),
             shared_directory(subject, directory)
         )
     };
 
-    if needed.contains(&CHECKPOINTS) && !is_set(CHECKPOINTS) {
-        return Some(Missing {
-            what: "a checkpoint directory",
-            help: set_option(CHECKPOINTS, "checkpoints"),
-        });
-    }
-    (needed.contains(&SAVEPOINTS) && !is_set(SAVEPOINTS)).then(|| Missing {
-        what: "a savepoint directory",
-        help: set_option(SAVEPOINTS, "savepoints"),
+    let directories = [
+        (CHECKPOINTS, "checkpoints", "a checkpoint directory"),
+        (SAVEPOINTS, "savepoints", "a savepoint directory"),
+    ];
+    let (descriptions, lines): (Vec<&str>, Vec<String>) = directories
+        .into_iter()
+        .filter(|(keys, ..)| needed.contains(keys) && !is_set(*keys))
+        .map(|(keys, name, description)| (description, option_text(keys, name)))
+        .unzip();
+    Some(Missing {
+        what: descriptions.first()?,
+        options: lines.join(" and "),
     })
 }

@@ -210,6 +210,10 @@ fn advice(subject: &Subject<'_>, key: &str) -> &'static str {
         None if is_compose_file(subject) => {
             "write a variable here, such as `${SECRET}`, and set it in the file `.env`, which stays out of the repository"
         }
+        // The pods get their configuration from a read-only ConfigMap.
+        _ if subject.flink_deployment().is_some() => {
+            "keep it out of the repository: write a placeholder that is replaced before `kubectl apply`, or use a role if the service supports that"
+        }
         _ => {
             "keep it out of repositories and images: use a role or Kerberos, or write it into the file when Flink starts"
         }

@@ -3,7 +3,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Span;
-use crate::config::manifest::{Object, PlacedText};
+use crate::config::manifest::{Object, PlacedText, contains_any};
 use crate::flink::memory::{MemoryError, job_manager, task_manager};
 use crate::report::Severity;
 
@@ -68,7 +68,20 @@ All. Compared with the operator's own `DefaultValidator`.",
 /// Something that is missing.
 struct Missing {
     fields: Vec<&'static str>,
+    /// Parts of the paths of unknown fields that can be meant as these fields, in lower case.
+    hints: &'static [&'static str],
     help: &'static str,
+}
+
+impl Missing {
+    /// True if a field with a wrong name or place can be the cause. KY012 reports that one.
+    fn may_be_misplaced(&self, object: &Object) -> bool {
+        let mut paths = object
+            .unknown_fields
+            .iter()
+            .map(|field| field.path.to_lowercase());
+        paths.any(|path| contains_any(&path, self.hints))
+    }
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
@@ -85,11 +98,6 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         report_container(first, others, findings);
     }
 
-    // A field with a wrong name or place explains what is missing. KY012 reports it.
-    if !object.unknown_fields.is_empty() {
-        return;
-    }
-
     let missing: Vec<Missing> = [
         missing_version(subject, object),
         missing_account(object),
@@ -104,7 +112,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 
     let all_missing = missing.into_iter().chain(missing_parallelism(object));
-    for Missing { fields, help } in all_missing {
+    for Missing { fields, help, .. } in
+        all_missing.filter(|missing| !missing.may_be_misplaced(object))
+    {
         let verb = if fields.len() == 1 { "is" } else { "are" };
         let message = format!(
             "`{}` {verb} missing: the operator refuses the {}",
@@ -191,6 +201,7 @@ fn missing_version(subject: &Subject<'_>, object: &Object) -> Option<Missing> {
     let is_for_ibm = subject.config.get("license.use").is_some() && object.image.is_none();
     (object.flink_version.is_none() && !is_for_ibm).then(|| Missing {
         fields: vec!["spec.flinkVersion"],
+        hints: &["version"],
         help: "add the Flink version of the image, for example `flinkVersion: v1_20`",
     })
 }
@@ -198,6 +209,7 @@ fn missing_version(subject: &Subject<'_>, object: &Object) -> Option<Missing> {
 fn missing_account(object: &Object) -> Option<Missing> {
     object.service_account.is_none().then(|| Missing {
         fields: vec!["spec.serviceAccount"],
+        hints: &["account"],
         help: "add `serviceAccount: flink`, or the account that was created for jobs",
     })
 }
@@ -219,6 +231,7 @@ fn missing_sizes(subject: &Subject<'_>, object: &Object) -> Option<Missing> {
     }
     (!fields.is_empty()).then_some(Missing {
         fields,
+hints: &["config", "manager", "memory", "propert", "resource"],
         help: "add `resource: {memory: 2048m}`, or as much as the process needs, unless the operator's defaults set the size",
     })
 }
@@ -226,6 +239,7 @@ fn missing_sizes(subject: &Subject<'_>, object: &Object) -> Option<Missing> {
 fn missing_parallelism(object: &Object) -> Option<Missing> {
     (object.has_job && object.parallelism.is_none()).then(|| Missing {
         fields: vec!["spec.job.parallelism"],
+        hints: &["manager", "parallel", "replica"],
         help: "add `parallelism: 1` or more below `spec.job`",
     })
 }

@@ -163,3 +163,37 @@ fn a_program_can_fill_in_the_object() {
     );
     assert_eq!(check(&template, &[]), "");
 }
+
+#[test]
+fn an_unknown_field_hides_only_what_it_can_explain() {
+    let without_account = |change: &str| {
+        let text = yaml(&deployment(change)).replace("  serviceAccount: flink\n", "");
+        findings(&[("orders.yaml", &text)])
+    };
+
+    expect![[r#"
+        error KY013: `spec.serviceAccount` is missing: the operator refuses the FlinkDeployment
+          add `serviceAccount: flink`, or the account that was created for jobs
+        warning KY012: there is no field `spec.persistence`: `kubectl apply` refuses the object, Helm 3 drops the field
+          delete the field, or look up its name in the reference of the operator
+        error KY009: `spec.ingress` has no `template`: the operator refuses the object
+          add `template` with the host name of the web UI, or remove `ingress`"#]].assert_eq(&without_account(
+        "persistence: true\ningress: {className: nginx}",
+    ));
+    assert!(!without_account("job: {serviceAccount: jobs}").contains("KY013"));
+}
+
+#[test]
+fn the_help_names_both_missing_directories() {
+    expect![[r#"
+        error HA020: `savepoint` needs a checkpoint directory: the operator refuses the FlinkDeployment
+          set `state.checkpoints.dir: s3://flink/checkpoints` and `state.savepoints.dir: s3://flink/savepoints` in `spec.flinkConfiguration`, unless the operator's defaults do; S3 also needs its plugin and credentials"#]].assert_eq(&check(&deployment("job: {upgradeMode: savepoint}"), &[]));
+}
+
+#[test]
+fn the_help_for_a_secret_fits_a_read_only_configuration() {
+    let object = deployment("flinkConfiguration: {security.ssl.keystore-password: h7Kq2LxV9mTz}");
+    expect![[r#"
+        warning KY006: the value of `security.ssl.keystore-password` is a secret in clear text
+          keep it out of the repository: write a placeholder that is replaced before `kubectl apply`, or use a role if the service supports that; change the value if others could read it"#]].assert_eq(&check(&object, &[]));
+}

@@ -2,7 +2,7 @@
 //! the operator refuses. `allowed_words.rs` has the fields that take one of a few words.
 
 use super::container_fault::{ContainerFault, FaultKind};
-use super::fields::ONLY_OPERATOR;
+use super::fields::{ONLY_OPERATOR, find_field};
 use super::names::LOG_FILES;
 use super::object::{Object, spec_of};
 use super::operator_pods::pod_faults;
@@ -46,13 +46,15 @@ pub(super) fn operator_faults(object: &Object, part: Part<'_>) -> Vec<ContainerF
         return faults;
     }
     let template_faults = refused_in_templates(spec);
-    // A misplaced field explains what is missing, and a patch has only a part of the object.
-    let is_whole =
-        template_faults.is_empty() && object.unknown_fields.is_empty() && !object.is_patch();
+    let has_misplaced_field = !template_faults.is_empty() || !object.unknown_fields.is_empty();
     faults.extend(template_faults);
+    if object.is_patch() {
+        return faults;
+    }
 
-    if is_whole {
-        faults.extend(refused_by_operator(spec));
+    faults.extend(refused_by_operator(spec));
+    // Such a field explains what a pod lacks.
+    if !has_misplaced_field {
         faults.extend(replaced_entries(spec));
         faults.extend(pod_faults(spec));
     }
@@ -193,7 +195,7 @@ fn ingress_without_template(spec: Part<'_>) -> Option<ContainerFault> {
         .find(|(key, _)| key.text() == Some("ingress"))?;
     let lacks_template = ingress.is_map()
         && !ingress.is_expression()
-        && ingress.get("template").is_none_or(Part::is_null);
+        && find_field(spec, "ingress.template").is_none_or(Part::is_null);
     lacks_template.then(|| {
         operator_refusal(
             key.span(),
