@@ -24,7 +24,7 @@ These options of a FlinkDeployment:
 - For Flink 2, no key may be a prefix of another one, as `state.backend` is of `state.backend.incremental`.
 
 ## Why it matters
-The JobManager or the TaskManagers never start. `kubectl apply` does not notice most of these mistakes.
+The JobManager or the TaskManagers never start. The CRD does not check the meaning of options.
 
 ## Example
 ```yaml

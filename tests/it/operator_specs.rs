@@ -197,3 +197,20 @@ fn the_help_for_a_secret_fits_a_read_only_configuration() {
         warning KY006: the value of `security.ssl.keystore-password` is a secret in clear text
           keep it out of the repository: write a placeholder that is replaced before `kubectl apply`, or use a role if the service supports that; change the value if others could read it"#]].assert_eq(&check(&object, &[]));
 }
+
+#[test]
+fn very_large_pods_are_left_out() {
+    let with_containers = |count| {
+        let container = format!(
+            "{{name: same, image: busybox, env: [{}]}},",
+            "{name: A},".repeat(199)
+        );
+        deployment(&format!(
+            "podTemplate: {{spec: {{containers: [{}]}}}}",
+            container.repeat(count)
+        ))
+    };
+
+    assert!(check(&with_containers(2), &[]).contains("two containers have `name: same`"));
+    assert_eq!(check(&with_containers(3), &[]), "");
+}

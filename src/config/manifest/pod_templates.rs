@@ -16,9 +16,9 @@ pub(super) const TASK_MANAGER: &str = "taskManager";
 /// The option with which operator 1.5 and later merge lists by the names of their entries.
 pub const MERGE_BY_NAME: &str = "kubernetes.operator.pod-template.merge-arrays-by-name";
 
-/// The pods of an object are not checked if it has more containers, which aliases make cheap to
-/// write.
-const MOST_CONTAINERS: usize = 20;
+/// The pods are not checked if a list of containers has more variables and mounts, counted together
+/// with the containers. Aliases let a small file have very many.
+const MOST_ENTRIES: usize = 500;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ListMerge {
@@ -64,16 +64,23 @@ pub(super) fn is_unfilled(part: Part<'_>) -> bool {
     is_placeholder(part) || part.items().any(is_placeholder)
 }
 
-/// False if another program fills in the containers of the pods, or if there are too many.
+fn is_too_large(containers: Part<'_>) -> bool {
+    let mut entries = containers.items().flat_map(|container| {
+        list(container, "env")
+            .chain(list(container, "volumeMounts"))
+            .chain([container])
+    });
+    entries.nth(MOST_ENTRIES).is_some()
+}
+
+/// False if another program fills in the containers of the pods, or if they are too large.
 pub(super) fn shows_pods(spec: Part<'_>) -> bool {
     let shows_pod = |pod: Part<'_>| {
         let mut lists = ["containers", "initContainers"]
             .into_iter()
             .filter_map(|key| pod.get(key));
         !is_unfilled(pod)
-            && lists.all(|containers| {
-                !is_unfilled(containers) && containers.items().nth(MOST_CONTAINERS).is_none()
-            })
+            && lists.all(|containers| !is_unfilled(containers) && !is_too_large(containers))
     };
     templates(spec)
         .all(|template| !is_unfilled(template) && template.get("spec").is_none_or(shows_pod))
