@@ -137,6 +137,8 @@ pub enum NoteKind {
     EqualsInProperties(String),
     /// The start script removes the spaces inside of the value of this key in `FLINK_PROPERTIES`.
     SpacesInProperties(String),
+    /// The start script keeps the comment behind the value of this key in `FLINK_PROPERTIES`.
+    CommentInProperties,
     /// A key of `FLINK_PROPERTIES` or of the image is a prefix of other keys.
     NestedInProperties(Box<NestedKey>),
     /// `FLINK_PROPERTIES` is a map in a compose file, which Docker Compose refuses.

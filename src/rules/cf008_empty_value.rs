@@ -50,7 +50,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                     .at(Severity::Error, note.span, format!("`{key}` has no value: Flink does not start"))
                     .note("the value is null")
                     .key(key)
-                    .help("write a value ('' for an empty text), or delete the line; Flink 1.19 and later throws \"Value must not be null.\"");
+                    .help("write a value ('' for an empty text), or delete the line and each key above it that is left without a value; Flink 1.19 and later throws \"Value must not be null.\"");
             }
             _ => {}
         }

@@ -16,10 +16,12 @@ pub(super) static RULE: Rule = Rule {
     summary: "The start script of the image changes a line of `FLINK_PROPERTIES`: Flink gets another value",
     explain: "\
 ## What it checks
-Two kinds of lines in `FLINK_PROPERTIES`:
+These lines in `FLINK_PROPERTIES`:
 
 - Several flags for the JVM, or a JAAS configuration. The start script removes all spaces, so the parts are joined.
 - `key=value`. The script adds another `=`, so that Flink reads `4=` instead of `4`.
+- A comment behind a value. Flink reads `jobmanager#leader` instead of `jobmanager`. If it refuses such a value, the rule for
+  that option reports it.
 
 ## Why it matters
 Java refuses a flag such as `-XX:+UseG1GC-Dname=value`, and the container exits. After `-Dname=value`, the JVM starts, but
@@ -55,6 +57,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let Some(severity) = severity_for_script(subject.target) else {
         return;
     };
+
+    super::cf022_comments::report(subject, findings, severity);
 
     let mut with_equals = Vec::new();
     for note in &subject.config.notes {

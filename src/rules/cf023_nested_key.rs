@@ -4,12 +4,12 @@ use super::cf022_changed_properties::{jvm_flags_help_text, severity_for_script};
 use super::keys::{option_of_key, rename};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::ConfigSource;
-use crate::config::{Config, NestedKey, Nesting, NoteKind, Span};
+use crate::config::{Config, NestedKey, Nesting, NoteKind, Origin, Span};
 use crate::flink::catalogue::{self, KeyMeaning};
 use crate::flink::options;
 use crate::flink::same_value::is_default;
 use crate::flink::target::Target;
-use crate::report::Severity;
+use crate::report::{Diagnostic, Severity};
 use crate::words::counted;
 use std::collections::BTreeSet;
 
@@ -88,6 +88,36 @@ pub fn dropped_keys(config: &Config, target: &Target) -> BTreeSet<String> {
         _ => None,
     });
     dropped.flatten().cloned().collect()
+}
+
+/// Makes warnings of errors in values that do not reach Flink. The help of this rule lets them
+/// reach it.
+pub(super) fn soften_dropped_values(subject: &Subject<'_>, findings: &mut [Diagnostic]) {
+    let dropped = dropped_keys(subject.config, subject.target);
+    let entries = subject
+        .config
+        .entries
+        .iter()
+        .filter(|entry| entry.origin == Origin::File && dropped.contains(&entry.key));
+    let starts: BTreeSet<usize> = entries.map(|entry| entry.value_span.start).collect();
+
+    for finding in findings {
+        let is_dropped = finding
+            .site
+            .span()
+            .is_some_and(|span| starts.contains(&span.start));
+        if is_dropped
+            && finding.severity == Severity::Error
+            && ![RULE.id, "KY006"].contains(&finding.rule)
+        {
+            finding.severity = Severity::Warning;
+            finding.message = format!(
+                "{}, once you have fixed CF023; until then, this option is dropped",
+                finding.message
+            )
+            .into();
+        }
+    }
 }
 
 /// False if the container can have another start script, or other options.

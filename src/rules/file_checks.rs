@@ -24,6 +24,7 @@ pub fn run(
     }
 
     findings::adapt_to_missing_files(subject.target.completeness, &mut diagnostics);
+    super::emptied_block::complete_help(subject, &mut diagnostics);
     weaken::remove_or_soften(subject, &mut diagnostics);
     for rule in rules {
         if let Check::Findings(check) = rule.check {

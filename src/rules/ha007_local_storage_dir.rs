@@ -128,10 +128,23 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     };
     let other_keys: Vec<&str> = others
         .iter()
-        .map(|(other, ..)| other.key.as_str())
+        .map(|(other, ..)| *other)
+        .chain(
+            subject
+                .set(options::SAVEPOINTS)
+                .filter(|_| has_savepoints_on_node(subject)),
+        )
+        .map(|other| other.key.as_str())
         .collect();
     let help = help_text(subject, name, reason) + &other_directories_text(&other_keys);
-    let message = format!("`{}` {}", entry.key, reason.text(has_ha));
+    let problem = if reason == LocalReason::DiskOfContainer
+        && job_manager_keeps_files(subject, entry)
+    {
+        "is on a volume of the JobManager that a TaskManager lacks: the files of that TaskManager are deleted with its container"
+    } else {
+        reason.text(has_ha)
+    };
+    let message = format!("`{}` {problem}", entry.key);
     let finding = findings.value(severity, entry, message).help(help);
 
     let masters = subject.target.masters.as_ref();
@@ -156,25 +169,26 @@ fn other_directories_text(keys: &[&str]) -> String {
 }
 
 fn help_text(subject: &Subject<'_>, option: &str, reason: LocalReason) -> String {
-    const VOLUME: &str = "mount one volume that the user flink owns at this path into the containers of JobManager and TaskManagers, or use storage such as s3:// with its plugin";
+    let kind = if subject.target.object.is_some() {
+        "ReadWriteMany volume"
+    } else {
+        "volume"
+    };
+    let volume = format!(
+        "mount one {kind} that the user flink owns at this path into the containers of JobManager and TaskManagers, or use storage such as s3:// with its plugin"
+    );
 
-    // A savepoint on the disk of a container does not survive the change.
-    let savepoints = subject
-        .set(options::SAVEPOINTS)
-        .and_then(|entry| local_reason(subject, entry));
-    let first_step = if savepoints.is_some_and(LocalReason::is_deleted) {
-        "before the change, stop each job with a savepoint outside of the containers, not in the configured directory"
-    } else if reason.is_deleted() && subject.set(options::SAVEPOINTS).is_none() {
+    let first_step = if reason.is_deleted() && subject.set(options::SAVEPOINTS).is_none() {
         "before the change, stop each job with a savepoint outside of the containers, because their files are deleted"
     } else {
-        STOP_JOBS_FIRST
+        safe_savepoint_text(subject).unwrap_or(STOP_JOBS_FIRST)
     };
 
     let other_way = match reason {
         LocalReason::DiskOfContainer if options::SAVEPOINTS.contains(&option) => {
-            return VOLUME.to_owned();
+            return volume;
         }
-        LocalReason::DiskOfContainer => return format!("{VOLUME} ({first_step})"),
+        LocalReason::DiskOfContainer => return format!("{volume} ({first_step})"),
         LocalReason::DiskOfPod => "or mount a persistent volume that all pods share",
         _ => "if the path is shared (NFS), give --assume-shared",
     };
@@ -183,6 +197,47 @@ fn help_text(subject: &Subject<'_>, option: &str, reason: LocalReason) -> String
         shared_directory(subject, directory_name(option)),
         storage_hint_text(subject)
     )
+}
+
+/// "before the change, stop each job with ...". `None` unless a new container or pod can miss the
+/// savepoints in the configured directory.
+pub(super) fn safe_savepoint_text(subject: &Subject<'_>) -> Option<&'static str> {
+    let reason = local_reason(subject, subject.set(options::SAVEPOINTS)?)?;
+    if reason.is_deleted() {
+        return Some(
+            "before the change, stop each job with a savepoint outside of the containers, not in the configured directory",
+        );
+    }
+    has_savepoints_on_node(subject).then_some("before the change, stop each job with a savepoint on shared storage, not in the configured directory")
+}
+
+/// True for a `hostPath` of a FlinkDeployment.
+fn has_savepoints_on_node(subject: &Subject<'_>) -> bool {
+    let reason = subject
+        .set(options::SAVEPOINTS)
+        .and_then(|entry| local_reason(subject, entry));
+    subject.flink_deployment().is_some()
+        && reason == Some(LocalReason::Scheme)
+        && !subject.target.assume_shared
+}
+
+/// The option with the directory for checkpoints, if they are deleted with a container.
+pub(super) fn deleted_checkpoints<'a>(subject: &'a Subject<'_>) -> Option<&'a Entry> {
+    subject
+        .set(options::CHECKPOINTS)
+        .filter(|entry| local_reason(subject, entry).is_some_and(LocalReason::is_deleted))
+}
+
+/// True if the JobManager has a volume for the directory that outlives its container.
+fn job_manager_keeps_files(subject: &Subject<'_>, entry: &Entry) -> bool {
+    let mut job_managers = subject
+        .target
+        .started
+        .processes
+        .iter()
+        .filter(|process| process.is_job_manager());
+    Path::parse(&entry.text())
+        .is_ok_and(|path| job_managers.all(|process| process.disk(&path.path) != Disk::OfContainer))
 }
 
 /// What a shared directory for this option is called.

@@ -5,6 +5,7 @@ use super::{Check, Findings, Rule, Subject};
 use crate::config::placeholder::has_placeholder;
 use crate::flink::ha::HaMode;
 use crate::flink::path::cluster_storage_path;
+use crate::flink::starts::Starter;
 use crate::flink::version::Version;
 use crate::report::Severity;
 
@@ -77,8 +78,9 @@ fn report_znodes(subject: &Subject<'_>, findings: &mut Findings<'_>) -> bool {
 
         is_refused = true;
         let message = format!(
-            "`{}` has {reason}, which ZooKeeper refuses in a path: neither JobManager nor TaskManager starts",
-            entry.key
+            "`{}` has {reason}, which ZooKeeper refuses in a path: {}",
+            entry.key,
+            subject.failure_text(Starter::Both)
         );
         findings.value(Severity::Error, entry, message).help(
             "write names with one slash between them, for example `/orders` (all Flink versions)",

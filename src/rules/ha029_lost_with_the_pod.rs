@@ -1,5 +1,6 @@
 //! HA029: jobs on Kubernetes that make checkpoints, and lose them with the JobManager.
 
+use super::ha007_local_storage_dir::deleted_checkpoints;
 use super::keys::{advised_name, ha_lines_text, shared_directory, storage_hint_text};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::Role;
@@ -141,8 +142,12 @@ fn help_text(subject: &Subject<'_>) -> String {
     format!("set {lines}{id_line}; the pods need a service account that may change ConfigMaps")
 }
 
-/// A further part of the help if only the job turns checkpoints on. Beside an interval, CP001 says this.
+/// "; first move ... to shared storage", or the directory to set if only the job turns checkpoints
+/// on. Beside an interval, CP001 asks for that.
 fn directory_text(subject: &Subject<'_>) -> String {
+    if let Some(entry) = deleted_checkpoints(subject) {
+        return format!("; first move `{}` to shared storage", entry.key);
+    }
     if subject.settings.checkpointing.is_on || subject.set(CHECKPOINTS).is_some() {
         return String::new();
     }

@@ -1,5 +1,6 @@
 //! HA030: a JobManager of Flink 1.18 does not lead again after it has lost its lease.
 
+use super::ha007_local_storage_dir::safe_savepoint_text;
 use super::{Check, Findings, Rule, Subject};
 use crate::flink::Version;
 use crate::report::Severity;
@@ -47,13 +48,19 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
 
+    let help = match safe_savepoint_text(subject) {
+        Some(first_step) => format!("upgrade to Flink 1.19 or later; {first_step}"),
+        None => {
+            "upgrade to Flink 1.19 or later, and stop the jobs with a savepoint for that".to_owned()
+        }
+    };
     findings
         .entry(
             Severity::Warning,
             entry,
             "in Flink 1.18.0 and 1.18.1, a JobManager that has lost its lease never leads again: a short outage of the API server can stop all jobs until you restart it",
         )
-        .help("upgrade to Flink 1.19 or later, and stop the jobs with a savepoint for that");
+        .help(help);
 }
 
 /// True if the image or the Flink home names 1.18.2 or a later version of 1.18.

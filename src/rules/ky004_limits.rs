@@ -164,9 +164,10 @@ pub(super) fn check_heartbeats(subject: &Subject<'_>, findings: &mut Findings<'_
     };
 
     let message = format!(
-        "the heartbeat timeout ({}) is shorter than the interval ({}): neither JobManager nor TaskManager starts",
+        "the heartbeat timeout ({}) is shorter than the interval ({}): {}",
         words::millis(timeout),
         words::millis(interval),
+        subject.failure_text(Starter::Both),
     );
     findings
         .value(Severity::Error, entry, message)

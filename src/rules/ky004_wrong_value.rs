@@ -171,10 +171,10 @@ pub(super) fn consequence_of_invalid(
     subject: &Subject<'_>,
     spec: &Spec,
 ) -> (Severity, &'static str) {
-    consequence(spec, is_used(spec, subject))
+    consequence(subject, spec, is_used(spec, subject))
 }
 
-fn consequence(spec: &Spec, use_: Use) -> (Severity, &'static str) {
+fn consequence(subject: &Subject<'_>, spec: &Spec, use_: Use) -> (Severity, &'static str) {
     match use_ {
         Use::Read if spec.key.starts_with("high-availability") => {
             (Severity::Error, "the JobManager does not start")
@@ -183,7 +183,7 @@ fn consequence(spec: &Spec, use_: Use) -> (Severity, &'static str) {
             (Severity::Error, "the JobManager does not start")
         }
         Use::Read => (Severity::Error, "job submission fails"),
-        Use::Start(starter) => (Severity::Error, starter.failure_text()),
+        Use::Start(starter) => (Severity::Error, subject.failure_text(starter)),
         Use::Somewhere => (Severity::Warning, "Flink throws when it reads the option"),
         Use::Unread => (Severity::Info, "Flink does not use the option here"),
     }
@@ -198,7 +198,7 @@ fn report(
     use_: Use,
 ) {
     let shown = subject.shown(entry);
-    let (severity, consequence) = consequence(spec, use_);
+    let (severity, consequence) = consequence(subject, spec, use_);
     let advice =
         advice_for_off(spec, &entry.text()).or_else(|| advice_for_unit(subject, spec, entry));
     findings

@@ -27,6 +27,9 @@ the ConfigMap, or one of the volume's `items`: Kubernetes mounts an empty direct
 It is a warning if a pod mounts its configuration from a ConfigMap that nothing in the project creates, while one with
 another name stands beside it.
 
+It is also a warning if only plain pods name a ServiceAccount, and no other line of the project does. Pods in a namespace that
+the project does not create are not checked.
+
 An object that lacks several of these is only a part of another one, for example a patch for Kustomize. It is not
 checked. Neither is a file that a program of the project names and fills in, if a recursive search finds that program.
 
@@ -87,6 +90,7 @@ impl Missing {
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     super::workloads::report_missing_files(subject, findings);
     super::workloads::report_missing_config_map(subject, findings);
+    super::workloads::report_missing_account(subject, findings);
 
     check_config_map(subject, findings);
     let Some(object) = subject.flink_deployment() else {

@@ -4,6 +4,7 @@ use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::config::placeholder::has_placeholder;
 use crate::flink::options::JVM_FLAGS;
+use crate::flink::starts::Starter;
 use crate::flink::{Version, java};
 use crate::report::Severity;
 
@@ -46,7 +47,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let general = subject.set(JVM_FLAGS);
     let general_text = general.map_or_else(String::new, |entry| subject.shown(entry));
     let general_flags = split_flags(&general_text);
-    let failure = "neither JobManager nor TaskManager starts";
+    let failure = subject.failure_text(Starter::Both);
     let is_general_valid = invalid_reason(&general_flags, subject.version()).is_none();
     if let Some(entry) = general {
         check_flags(subject, findings, entry, &[], failure);

@@ -16,8 +16,9 @@ Whether the containers of Bitnami's image set the options that Flink's own confi
 1.15 on. The images `flink` and `apache/flink` have other values there.
 
 ## Why it matters
-The JobManager listens on localhost inside of its container, and ignores messages to another name. A TaskManager tells
-the JobManager that its address is `localhost`. So no TaskManager registers.
+The JobManager listens on localhost inside of its container, and ignores messages to another name. So no TaskManager
+registers. If only `taskmanager.host` is missing, a TaskManager registers, but the others cannot fetch its data. With one
+TaskManager, that is an info.
 
 ## Example
 ```yaml
@@ -61,31 +62,63 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     }
     let processes = subject.target.started.processes.iter().map(AsRef::as_ref);
-    let mut affected = processes
+    let affected = processes
         .filter(|process| is_affected(process))
         .map(|process| (process, missing_options(subject, process)));
-    let Some((process, missing)) = affected.find(|(_, missing)| !missing.is_empty()) else {
+    let worst = affected
+        .filter(|(_, missing)| !missing.is_empty())
+        .min_by_key(|(_, missing)| *missing == ["taskmanager.host"]);
+    let Some((process, missing)) = worst else {
         return;
     };
 
-    let name = if process.is_job_manager() {
-        "JobManager"
-    } else {
-        "TaskManager"
-    };
-    let message = format!(
-        "this image keeps Flink's own file, with which the {name} is only reachable as localhost: no TaskManager registers"
-    );
+    let (severity, message) = severity_and_message(subject, process, &missing);
     let settings: Vec<String> = missing
         .iter()
         .map(|option| setting_text(option, process))
         .collect();
     let help = format!("add to FLINK_PROPERTIES: {}", settings.join(", "));
     let finding = match subject.config.entries.first() {
-        Some(entry) => findings.entry(Severity::Error, entry, message),
-        None => findings.file(Severity::Error, message),
+        Some(entry) => findings.entry(severity, entry, message),
+        None => findings.file(severity, message),
     };
     finding.key(missing[0]).help(help);
+}
+
+fn severity_and_message(
+    subject: &Subject<'_>,
+    process: &FlinkProcess,
+    missing: &[&str],
+) -> (Severity, String) {
+    const CAUSE: &str = "this image keeps Flink's own file, with which the";
+
+    if missing == ["taskmanager.host"] {
+        let has_replicas = process
+            .replicas
+            .as_ref()
+            .is_some_and(|count| count.text != "1");
+        let severity = if has_replicas || subject.target.started.task_manager_count() > 1 {
+            Severity::Error
+        } else {
+            Severity::Info
+        };
+        return (
+            severity,
+            format!(
+                "{CAUSE} TaskManager calls itself localhost: jobs that send data between TaskManagers fail"
+            ),
+        );
+    }
+
+    let name = if process.is_job_manager() {
+        "JobManager"
+    } else {
+        "TaskManager"
+    };
+    (
+        Severity::Error,
+        format!("{CAUSE} {name} is only reachable as localhost: no TaskManager registers"),
+    )
 }
 
 fn is_affected(process: &FlinkProcess) -> bool {

@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Span;
-use crate::config::manifest::{ClosedPort, FaultKind};
+use crate::config::manifest::{ClosedPort, FaultKind, WorkloadFault};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -19,6 +19,7 @@ The `livenessProbe`, `startupProbe` and `readinessProbe` of containers with Flin
   random, too.
 - A TaskManager does not open port 8081 of the web UI. In a FlinkDeployment, it gets the probes of `spec.podTemplate`.
 - A port for metrics, such as 9249, needs a metrics reporter.
+- At port 8081, a JobManager has no `/health`, `/ready` or similar path.
 
 If several kinds of probes ask the same closed port, only one kind is reported.
 
@@ -50,6 +51,8 @@ All.",
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    report_unknown_paths(subject, findings);
+
     let closed = closed_probes(subject);
     for probe in &closed {
         // One change opens the port for all probes. The first of those that kill the container is reported.
@@ -110,15 +113,37 @@ fn closed_probes(subject: &Subject<'_>) -> Vec<ClosedProbe> {
     closed
 }
 
-fn report(findings: &mut Findings<'_>, place: Span, probe: &str, port: u64, reason: ClosedPort) {
-    let (severity, effect) = if probe == "readinessProbe" {
+fn report_unknown_paths(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for (fault, kind) in super::workloads::faults(subject) {
+        if let WorkloadFault::UnknownProbePath { probe } = kind {
+            let (severity, effect) = consequence(probe);
+            findings
+                .at(
+                    severity,
+                    fault.place,
+                    format!(
+                        "the {probe} asks for a path that a JobManager does not have: {effect}"
+                    ),
+                )
+                .also(fault.other_places.iter().copied(), "the same here")
+                .help("in each probe, ask for `/config` at the port of the REST API");
+        }
+    }
+}
+
+fn consequence(probe: &str) -> (Severity, &'static str) {
+    if probe == "readinessProbe" {
         (Severity::Warning, "the pod never becomes ready")
     } else {
         (
             Severity::Error,
             "Kubernetes restarts the container again and again",
         )
-    };
+    }
+}
+
+fn report(findings: &mut Findings<'_>, place: Span, probe: &str, port: u64, reason: ClosedPort) {
+    let (severity, effect) = consequence(probe);
     let (cause, help) = match reason {
         ClosedPort::RandomTaskManagerPort => (
             "the port of the TaskManager is random",

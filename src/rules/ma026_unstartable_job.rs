@@ -6,6 +6,7 @@ use crate::config::manifest::{FaultKind, ImageVersion, JobFault, WorkloadFault};
 use crate::flink::image_release::named_version;
 use crate::flink::java;
 use crate::report::Severity;
+use crate::words::counted;
 
 pub(super) static RULE: Rule = Rule {
     id: "MA026",
@@ -21,7 +22,8 @@ a page beside the file submits with `docker exec`:
   `python3`. The rule is silent if a file can add the program, or names another one with `-pyclientexec`.
 - If the job has functions in Python, such as `map` or a UDF, its TaskManagers need Python and `apache-flink`, too. SQL alone
   needs Python only in the client. The rule is silent if the job brings an archive, or if the TaskManagers' Dockerfile calls pip.
-- The file behind `-py` or `sql-client.sh -f` must exist, if it is in a mounted directory of the Git repository.
+- The file behind `-py` or `sql-client.sh -f` must exist, if it is in a mounted directory of the Git repository. So must
+  a `.py` or `.sql` file that is mounted by itself. `flink run` needs `-py` in front of a file with Python.
 - With `standalone-job`, the TaskManagers need the jars in `usrlib`, too. The JobManager does not send them.
 - A jar in `add_jars` or `pipeline.jars` of a job for PyFlink must exist. The rule reports it if the Dockerfile downloads that
   library into `lib` under another path, and a container gets the job.
@@ -124,8 +126,24 @@ fn message_and_help(fault: &FaultKind) -> Option<(String, String)> {
             ),
             "correct the name in the command, or add the file to the repository".to_owned(),
         ),
+        FaultKind::PythonAsJar { script } => (
+            format!("{script} calls `flink run` in this container without `-py`: Flink opens the Python file as a jar, and the job never starts"),
+            format!("in {script}, write `-py` in front of the file"),
+        ),
+        FaultKind::MissingMountedJob { source, others } => (
+            format!("the repository lacks {}: the container gets no file there", missing_files_text(source, *others)),
+            "correct the path, add the file, or delete the volume".to_owned(),
+        ),
         _ => return jar_message_and_help(fault),
     })
+}
+
+/// `./orders.sql and 2 other mounted files`
+fn missing_files_text(first: &str, others: usize) -> String {
+    if others == 0 {
+        return first.to_owned();
+    }
+    format!("{first} and {}", counted(others, "other mounted file"))
 }
 
 /// The faults of jobs that the repository builds.

@@ -66,11 +66,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             ),
             FaultKind::ArchivedDebian { base } => (
                 format!("the Debian of `{base}` has moved to the archive: `apt-get update` fails, and Docker cannot build the image"),
-                "use a newer base; or first replace the lines of /etc/apt/sources.list by `deb http://archive.debian.org/debian NAME main`, with the name of that Debian, such as buster".to_owned(),
+                "first replace the lines of /etc/apt/sources.list by `deb http://archive.debian.org/debian NAME main`, with the name of that Debian, such as buster; or use a newer base, with jars and packages that fit it".to_owned(),
             ),
-            FaultKind::UnknownInstruction => (
+            FaultKind::UnknownInstruction { meant } => (
                 "this line begins with no instruction: Docker refuses the Dockerfile".to_owned(),
-                "begin it with an instruction such as `RUN` or with `#`, or end the line before it with a backslash".to_owned(),
+                instruction_help_text(*meant),
             ),
             FaultKind::AptWithoutRoot { base } => (
                 format!(
@@ -177,5 +177,13 @@ pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (Stri
             format!("the Flink project does not publish `{image}`: Docker cannot pull the image"),
             format!("use {last}, the last release of this Flink version"),
         ),
+    }
+}
+
+/// "write `FROM`"
+fn instruction_help_text(meant: Option<&str>) -> String {
+    match meant {
+        Some(instruction) => format!("write `{instruction}`"),
+        None => "begin it with an instruction such as `RUN` or with `#`, or end the line before it with a backslash".to_owned(),
     }
 }

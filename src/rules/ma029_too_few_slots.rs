@@ -69,8 +69,13 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let message = format!(
             "{demand} {needed} slots or more, but the cluster has at most {available}: {effect}"
         );
+        let detach = if matches!(usage, SlotUse::JobsAtStart { .. }) {
+            "; a script with several jobs also needs `flink run -d`, or it waits for the first"
+        } else {
+            ""
+        };
         findings.at(Severity::Warning, fault.place, message).help(format!(
-            "raise `taskmanager.numberOfTaskSlots` of the TaskManagers, or start more of them, until they have at least {needed} slots together"
+            "raise `taskmanager.numberOfTaskSlots` of the TaskManagers, or start more of them, until they have at least {needed} slots together{detach}"
         ));
     }
 }

@@ -1,4 +1,4 @@
-//! MA031: Kubernetes cannot pull the image of a pod.
+//! MA031: the image of a pod or a service cannot be pulled.
 
 use super::ma027_failing_dockerfile::image_message_and_help;
 use super::{Check, Findings, Rule, Subject};
@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     id: "MA031",
     name: "unpullable-image",
     severity: Severity::Warning,
-    summary: "The image of a pod has an invalid name, or a tag that the Flink project does not publish",
+    summary: "An image has an invalid name, a tag that the Flink project does not publish, or a local name that nothing builds",
     explain: "\
 ## What it checks
 `spec.image` of a FlinkDeployment, and the images in other pods with Flink:
@@ -17,10 +17,14 @@ pub(super) static RULE: Rule = Rule {
 - The name has a blank, begins with `https://`, or has a capital letter between the registry and the tag.
 - The Flink project has no such patch release, or does not publish it with this Java or Scala.
 
+In a compose file, the rule reports a name without an owner, such as `my-flink`, if the Git repository neither builds nor
+mentions that image. Repositories with submodules, more than 1,000 files or 10 MB of text are not checked.
+
 fctl asks no registry. The rule is silent for placeholders, and if the project can replace or build the image.
 
 ## Why it matters
-The API server accepts the object, so `kubectl apply` succeeds. No container starts.
+The API server accepts the object, so `kubectl apply` succeeds. No container starts. A compose file with a local
+image works for its author, and fails for the next user.
 
 ## Example
 ```yaml
@@ -49,6 +53,13 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                     help,
                 )
             }
+            FaultKind::UnbuiltImage { name } => (
+                format!(
+                    "nothing in this repository builds the image `{name}`, and its name has no owner or registry: it only starts on a machine that already has it"
+                ),
+                "add `build` with its Dockerfile, or write the name under which it is published"
+                    .to_owned(),
+            ),
             _ => continue,
         };
         findings

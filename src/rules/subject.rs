@@ -7,6 +7,7 @@ use crate::config::{Config, Entry, Origin, Reader, Source};
 use crate::flink::catalogue::SetOption;
 use crate::flink::options::{self, RenamedOption};
 use crate::flink::scenarios::inputs::{ForecastOptions, YarnAttempts};
+use crate::flink::starts::Starter;
 use crate::flink::target::{Deployment, FactSource};
 use crate::flink::{ClusterIdentity, Settings, Target, Version};
 use crate::report::{File, FileId};
@@ -39,6 +40,19 @@ pub struct Subject<'a> {
 }
 
 impl Subject<'_> {
+    /// `the JobManager does not start`. The options of one service do not reach the other process.
+    pub fn failure_text(&self, starter: Starter) -> &'static str {
+        let started = &self.target.started;
+        let is_for_one_role = started
+            .processes
+            .first()
+            .is_some_and(|process| started.leaves_out(!process.is_job_manager()));
+        if starter == Starter::Both && is_for_one_role {
+            return "Flink does not start in this container";
+        }
+        starter.failure_text()
+    }
+
     pub fn version(&self) -> Version {
         self.target.version
     }

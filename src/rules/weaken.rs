@@ -2,8 +2,8 @@
 
 use super::subject::Subject;
 use super::{
-    cf007_nested_block, cf019_unread_values, explained, ky019_doubtful_flink_version, less_costly,
-    old_files, unread_options,
+    cf007_nested_block, cf019_unread_values, cf022_comments, cf023_nested_key, explained,
+    ky019_doubtful_flink_version, less_costly, old_files, unread_options,
 };
 use crate::report::Diagnostic;
 
@@ -12,6 +12,8 @@ pub(super) fn remove_or_soften(subject: &Subject<'_>, findings: &mut Vec<Diagnos
     ky019_doubtful_flink_version::silence(subject, findings);
     cf007_nested_block::silence(subject.config, findings);
     cf019_unread_values::silence(subject, findings);
+    cf022_comments::explain_refused_values(subject, findings);
+    cf023_nested_key::soften_dropped_values(subject, findings);
     explained::silence(subject, findings);
     unread_options::silence(subject, findings);
     old_files::silence(subject, findings);

@@ -147,6 +147,22 @@ pub(super) fn report_missing_config_map(subject: &Subject<'_>, findings: &mut Fi
     }
 }
 
+/// KY013. An administrator can have created the account by hand.
+pub(super) fn report_missing_account(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for (fault, kind) in faults(subject) {
+        if let WorkloadFault::MissingAccount { name, .. } = kind {
+            let message = format!(
+                "nothing in this project creates the ServiceAccount `{name}`: without it, Kubernetes refuses the pods"
+            );
+            let help = "add it to the manifests, in the namespace of the pods; \
+                for Kubernetes HA, it also needs a role that may change ConfigMaps";
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .help(help);
+        }
+    }
+}
+
 /// CF013
 pub(super) fn report_unused_config_map(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for (fault, kind) in faults(subject) {

@@ -63,7 +63,9 @@ fn right_place_text(option: &str, place: &OptionPlace) -> String {
         OptionPlace::ConfigMap(name) => format!("the ConfigMap `{name}`"),
         OptionPlace::MountedFile => "the mounted configuration file".to_owned(),
     };
-    if option.is_empty() {
+    if option.is_empty() && *place == OptionPlace::Variable {
+        format!("write the options into {place_name}, without quotes around the values")
+    } else if option.is_empty() {
         format!("write the options into {place_name}")
     } else {
         format!("set `{option}` in {place_name}")

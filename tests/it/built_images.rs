@@ -151,7 +151,7 @@ fn high_availability_can_use_the_volume_of_the_checkpoints() {
     );
     let local = with_volume("emptyDir: {}");
     assert!(
-        local.contains("storageDir: s3://flink/recovery`; S3 also needs its plugin"),
+        local.contains("storageDir: s3://flink/recovery`; first move `state.checkpoints.dir` to shared storage; S3 also needs its plugin"),
         "{local}"
     );
 }
@@ -175,7 +175,10 @@ fn several_invented_variables_get_help_for_all() {
         "{FLINK_PROPERTIES_s3.endpoint: a, FLINK_PROPERTIES_s3.region: b, FLINK_PROPERTIES:",
     );
     let help = help("XF006", &[("compose.yaml", &compose)]);
-    assert_eq!(help, "write the options into FLINK_PROPERTIES");
+    assert_eq!(
+        help,
+        "write the options into FLINK_PROPERTIES, without quotes around the values"
+    );
 }
 
 #[test]

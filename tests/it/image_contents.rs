@@ -18,7 +18,7 @@ fn built_cluster(others: &str) -> String {
 fn apt_needs_the_archive_for_an_old_debian() {
     let check = |start| build_help(&format!("FROM {start}\nRUN apt-get update\n"));
 
-    expect!["use a newer base; or first replace the lines of /etc/apt/sources.list by `deb http://archive.debian.org/debian NAME main`, with the name of that Debian, such as buster"].assert_eq(&check("flink:1.13.1"));
+    expect!["first replace the lines of /etc/apt/sources.list by `deb http://archive.debian.org/debian NAME main`, with the name of that Debian, such as buster; or use a newer base, with jars and packages that fit it"].assert_eq(&check("flink:1.13.1"));
     assert_ne!(
         check("python:3.8-slim-buster\nRUN pip install apache-flink"),
         ""

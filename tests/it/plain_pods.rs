@@ -462,3 +462,67 @@ fn an_annotation_needs_quotes() {
           put it in quotes"#]]
     .assert_eq(&check_with(&text, &[]));
 }
+
+#[test]
+fn a_probe_needs_a_path_of_the_rest_api() {
+    let probe = |path: &str| format!("livenessProbe: {{httpGet: {{path: {path}, port: 8081}}}}");
+    let of_pod = |path| check(&format!("{ADDRESS}, {}", probe(path)), ADDRESS);
+    let of_operator = |path| {
+        let change = format!(
+            "jobManager: {{podTemplate: {{spec: {{containers: [{{name: flink-main-container, {}}}]}}}}}}",
+            probe(path)
+        );
+        crate::operator_specs::check(&crate::operator_cases::deployment(&change), &[])
+    };
+
+    expect![[r#"
+        error MA019: the livenessProbe asks for a path that a JobManager does not have: Kubernetes restarts the container again and again
+          in each probe, ask for `/config` at the port of the REST API"#]].assert_eq(&of_pod("/health"));
+    assert_eq!(of_operator("/v1/ready"), of_pod("/health"));
+    for path in ["/", "/config", "/v1/overview"] {
+        assert_eq!(of_pod(path) + &of_operator(path), "");
+    }
+}
+
+#[test]
+fn the_service_account_must_exist() {
+    let pods = objects(ADDRESS, ADDRESS).replace(
+        "      containers:",
+        "      serviceAccountName: wren\n      containers:",
+    );
+    expect![[r#"
+        warning KY013: nothing in this project creates the ServiceAccount `wren`: without it, Kubernetes refuses the pods
+          add it to the manifests, in the namespace of the pods; for Kubernetes HA, it also needs a role that may change ConfigMaps"#]].assert_eq(&check_with(&pods, &[]));
+
+    for other in [
+        (
+            "rbac/a.yaml",
+            "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: wren}",
+        ),
+        ("README.md", "kubectl create sa wren"),
+        ("notes.rst", "Ask for the account wren."),
+        ("up.sh", "kubectl apply -n shop -f ."),
+        (
+            "main.tf",
+            "resource \"kubernetes_service_account\" \"flink\" { name = var.account }",
+        ),
+    ] {
+        assert_eq!(check_with(&pods, &[other]), "", "{other:?}");
+    }
+
+    let in_namespace = pods.replace("metadata: {name", "metadata: {namespace: shop, name");
+    assert_eq!(check_with(&in_namespace, &[]), "");
+    assert!(
+        check_with(&in_namespace, &[("up.sh", "kubectl create namespace shop")]).contains("KY013")
+    );
+}
+
+#[test]
+fn a_snippet_needs_no_command() {
+    let pod = deployment("jobmanager", ADDRESS).replace("args: [jobmanager], ", "");
+    assert!(check_with(&pod, &[]).contains("MA017"));
+    assert_eq!(
+        check_with(&format!("# Add these variables to your pods.\n{pod}"), &[]),
+        ""
+    );
+}

@@ -129,6 +129,7 @@ fn newer_scripts_change_values() {
         for (line, outcome) in [
             ("env.java.opts.taskmanager:-Da=b -Dc=d", "=-Da=b-Dc=d\n"),
             ("taskmanager.numberOfTaskSlots=4", "Slots=4=\n"),
+            ("taskmanager.bind-host:0.0.0.0 #all", "=0.0.0.0#all\n"),
         ] {
             let variable = format!("FLINK_PROPERTIES={line}");
             let printed = run_script(script, release, &variable, "taskmanager");

@@ -106,7 +106,8 @@ fn the_file_of_a_job_does_not_exist() {
         ),
         WARNING
     );
-    assert_eq!(check(("README.md", PYTHON_JOB), nothing), NONE);
+    assert_eq!(check(("README.md", PYTHON_JOB), nothing), WARNING);
+    assert_eq!(check(("lesson.md", PYTHON_JOB), nothing), NONE);
     for other in [
         ("work/wren.py", ""),
         (".gitignore", "wren.py"),

@@ -39,6 +39,7 @@ mod operator_cases;
 mod outages;
 mod past;
 mod play;
+mod probe_paths;
 mod proxy;
 mod published_passwords;
 mod refusals;

@@ -188,3 +188,29 @@ fn a_client_needs_the_class_of_a_job_and_its_java() {
         }
     }
 }
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn a_client_opens_python_without_its_flag_as_a_jar() {
+    for release in ["1.12.5", "2.3.0"] {
+        let directory = scratch();
+        let path = directory.path();
+        std::fs::write(
+            path.join(config_name(release)),
+            "jobmanager.rpc.address: localhost\n",
+        )
+        .expect("a file");
+        std::fs::write(path.join("wren.py"), "print()").expect("a file");
+
+        let output = client(release, path)
+            .args(["run", "wren.py"])
+            .current_dir(path)
+            .output()
+            .expect("java runs");
+        assert!(
+            String::from_utf8_lossy(&output.stdout).contains("Error while opening jar file"),
+            "Flink {release}: {output:?}"
+        );
+        assert!(is_reported("MA026", release, "flink run wren.py"));
+    }
+}

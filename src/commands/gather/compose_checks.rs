@@ -21,6 +21,7 @@ use super::scaled_service::scaling_fault;
 use super::service_directories::unwritable_directories;
 use super::start_directories::unwritable_start_directories;
 use super::submitted_jobs::{client_in_other_file, submission_fault};
+use super::unbuilt_image::is_unbuilt;
 use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
 use crate::config::manifest::{
@@ -100,6 +101,9 @@ fn is_confirmed(
         }
         FaultKind::MissingProgram { source } => {
             path.is_some_and(|path| is_missing_file(path, source, bounds)) && !is_merged()
+        }
+        FaultKind::UnbuiltImage { name } => {
+            path.is_some_and(|path| is_unbuilt(path, name, bounds)) && !is_merged()
         }
         FaultKind::MissingConfigFile { source } => {
             path.is_some_and(|path| is_never_created(path, source, bounds)) && !is_merged()

@@ -294,6 +294,9 @@ fn service_containers(
             if let Some(image) = service.image.as_mut().filter(|image| image.contains("${")) {
                 *image = variables.resolve(image);
             }
+            for (name, value) in service.build.iter_mut().flat_map(|build| &mut build.args) {
+                *value = variables.resolve_argument(name, value);
+            }
             service_container(&path, service, bounds)
         }));
     }

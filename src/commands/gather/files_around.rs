@@ -220,8 +220,12 @@ pub(super) fn is_used_alone(path: &Path, bounds: &Bounds) -> bool {
 
 /// True if the line has a name, and not only a longer one.
 pub(super) fn has_word(line: &str, name: &str) -> bool {
-    let mut words = line.split(|c: char| !c.is_ascii_alphanumeric() && !"-.".contains(c));
-    words.any(|word| word == name)
+    words_of(line).any(|word| word == name)
+}
+
+/// Splits a text at each character that no name of an object can have.
+pub(super) fn words_of(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_ascii_alphanumeric() && !"-.".contains(c))
 }
 
 pub(super) fn is_yaml(path: &Path) -> bool {

@@ -1,6 +1,7 @@
 //! Compares the jar that a repository builds with the command and the image that start it.
 
 use super::containers::{DescribedContainer, read_text};
+use super::exercise::may_be_exercise;
 use super::files_around::{any_file_around, is_yaml, may_be_merged};
 use super::job_builds::{JobBuild, JobBuilds, SourceFile};
 use super::job_code::JobCode;
@@ -121,13 +122,13 @@ pub(super) fn submitted_jar_fault(
     let builds = JobBuilds::around(file);
     let job = StartedJar::find(&builds, named, container.built_image.as_ref())?;
 
-    // A page can name a class that its reader has to write.
-    let is_page = script
-        .extension()
-        .is_some_and(|end| end.eq_ignore_ascii_case("md"));
     let script_name = script.file_name()?.to_string_lossy();
     job.class_fault(&builds, &script_name)
-        .filter(|_| !is_page || named.class.is_none())
+        .filter(|_| {
+            named
+                .class
+                .is_none_or(|class| !may_be_exercise(script, split_class(class).1))
+        })
         .or_else(|| java_fault(job.build, &image_of_service(container, &file.bounds)?))
 }
 

@@ -1,9 +1,11 @@
-//! Finds jars that a cluster needs, and that nothing in its repository provides.
+//! Finds jars and jobs that a cluster needs, and that nothing in its repository provides.
 
+use super::cache::Cache;
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::files_around::{any_file_around, has_word, is_script};
+use super::files_around::{any_file_around, has_word, is_script, is_yaml};
 use super::jar_sources::{JarSources, may_fetch_jars};
 use super::missing_paths::is_missing_file;
+use super::project_files::{ProjectFiles, repository_root};
 use crate::config::Span;
 use crate::config::dockerfile::GivenFile;
 use crate::config::manifest::{
@@ -23,11 +25,13 @@ pub(super) fn missing_jar(file: &ConfigFile, place: Span) -> Option<ContainerFau
         .map(AsRef::as_ref)
         .partition(|service| service.role.is_some() || service.image.is_some());
 
-    let fault = missing_mount(file, path, &of_flink).or_else(|| {
-        let kind =
-            mounted_old_connector(&of_flink).or_else(|| unmet_needs(file, &of_flink, &others))?;
-        Some(ContainerFault::new(kind, place))
-    });
+    let fault = missing_mount(file, path, &of_flink)
+        .or_else(|| {
+            let kind = mounted_old_connector(&of_flink)
+                .or_else(|| unmet_needs(file, &of_flink, &others))?;
+            Some(ContainerFault::new(kind, place))
+        })
+        .or_else(|| missing_mounted_job(file, path, &of_flink));
     let mut services = of_flink.iter();
     fault.filter(|_| !services.any(|service| service.may_have_other_volumes(&file.bounds)))
 }
@@ -38,32 +42,78 @@ fn missing_mount(
     path: &Path,
     services: &[&DescribedContainer],
 ) -> Option<ContainerFault> {
-    /// Each check reads the files around, so only some jars are checked.
-    const MOST_JARS: usize = 20;
-
     let sources = services.iter().flat_map(|service| sources_in_lib(service));
-    let jars: BTreeSet<&str> = sources
-        .filter(|source| source.starts_with('.') && source.ends_with(".jar"))
+    let jars = sources.filter(|source| source.ends_with(".jar"));
+    let kind = |source, others| FaultKind::MissingJar { source, others };
+    first_missing(file, path, jars, kind).filter(|_| !may_fetch_jars(file))
+}
+
+/// Reports mounted files with Python or SQL that are not there. MA017 reports the program of a
+/// service.
+fn missing_mounted_job(
+    file: &ConfigFile,
+    path: &Path,
+    services: &[&DescribedContainer],
+) -> Option<ContainerFault> {
+    let volumes = services.iter().flat_map(|service| {
+        service
+            .volumes
+            .iter()
+            .filter(|volume| service.variables.command.first() != Some(&volume.target))
+    });
+    let jobs = volumes
+        .map(|volume| volume.source.as_str())
+        .filter(|source| source.ends_with(".py") || source.ends_with(".sql"));
+    first_missing(file, path, jobs, |source, others| {
+        FaultKind::MissingMountedJob { source, others }
+    }).filter(|fault| matches!(&fault.kind, FaultKind::MissingMountedJob { source, .. } if !is_named_in_code(file, source)))
+}
+
+/// True if a program or a build of the repository names a file, and so can write it.
+fn is_named_in_code(file: &ConfigFile, source: &str) -> bool {
+    static KNOWN: Cache<PathBuf, Option<String>> = Cache::new();
+
+    let read_code = |root: &Path| {
+        let files = ProjectFiles::all_texts(root)?.into_iter();
+        let programs =
+            files.filter(|(name, _)| !is_yaml(Path::new(name)) && !is_script(Path::new(name)));
+        Some(programs.map(|(_, text)| text).collect())
+    };
+    repository_root(file).is_none_or(|root| {
+        let code = KNOWN.get(root.clone(), || read_code(&root));
+        code.as_deref()
+            .is_none_or(|code| code.contains(file_name(source)))
+    })
+}
+
+/// `kind` gets the first missing source in the compose file, and the number of the others.
+fn first_missing<'a>(
+    file: &ConfigFile,
+    path: &Path,
+    sources: impl Iterator<Item = &'a str>,
+    kind: fn(String, usize) -> FaultKind,
+) -> Option<ContainerFault> {
+    /// Each check reads the files around, so only some sources are checked.
+    const MOST_SOURCES: usize = 20;
+
+    let beside: BTreeSet<&str> = sources
+        .filter(|source| source.starts_with('.') && !source.contains('$'))
         .collect();
-    let is_missing = |jar: &&str| !jar.contains('$') && is_missing_file(path, jar, &file.bounds);
-    let missing: Vec<&str> = jars
+    let missing: Vec<&str> = beside
         .into_iter()
-        .take(MOST_JARS)
-        .filter(is_missing)
+        .take(MOST_SOURCES)
+        .filter(|source| is_missing_file(path, source, &file.bounds))
         .collect();
 
     let text = (!missing.is_empty()).then(|| read_text(path))??;
     let places = missing
         .iter()
-        .filter_map(|jar| Some((start_outside_comments(&text, jar)?, *jar)));
+        .filter_map(|source| Some((start_outside_comments(&text, source)?, *source)));
     let (start, source) = places.min()?;
-    let kind = FaultKind::MissingJar {
-        source: source.to_owned(),
-        others: missing.len() - 1,
-    };
-
-    (!may_fetch_jars(file))
-        .then(|| ContainerFault::new(kind, Span::new(start, start + source.len())))
+    Some(ContainerFault::new(
+        kind(source.to_owned(), missing.len() - 1),
+        Span::new(start, start + source.len()),
+    ))
 }
 
 /// Reports connectors for Flink 1 that a service mounts into the `lib` of Flink 2.

@@ -1,5 +1,6 @@
 //! Lists the files of a project, within a limit.
 
+use super::small_file::read_text;
 use crate::io::{Bounds, ConfigFile};
 use std::collections::VecDeque;
 use std::fs::DirEntry;
@@ -52,6 +53,29 @@ impl ProjectFiles {
     /// Lists a directory without those below it.
     pub(super) fn directly_in(directory: &Path) -> Self {
         Self::list(directory, |_| false)
+    }
+
+    /// The name and the text of each file of a repository. `None` if it is large, or has
+    /// submodules.
+    pub(super) fn all_texts(root: &Path) -> Option<Vec<(String, String)>> {
+        const MOST_FILES: usize = 1_000;
+        const MOST_BYTES: usize = 10_000_000;
+
+        let project = Self::below(root);
+        if !project.is_complete
+            || project.files.len() > MOST_FILES
+            || root.join(".gitmodules").exists()
+        {
+            return None;
+        }
+
+        let mut room = MOST_BYTES;
+        let texts = project.files.iter().map(|path| {
+            let text = read_text(path).unwrap_or_default();
+            room = room.checked_sub(text.len())?;
+            Some((path.file_name()?.to_string_lossy().into_owned(), text))
+        });
+        texts.collect()
     }
 
     fn list(top: &Path, is_entered: fn(&Path) -> bool) -> Self {

@@ -115,7 +115,7 @@ fn faults_for_search(
         FaultKind::UnpublishedConnector { .. }
         | FaultKind::ArchivedDebian { .. }
         | FaultKind::ShortJarVersion { .. }
-        | FaultKind::UnknownInstruction
+        | FaultKind::UnknownInstruction { .. }
         | FaultKind::ArchivedRelease { .. }
         | FaultKind::AptWithoutRoot { .. }
         | FaultKind::ManagedPython { .. } => true,

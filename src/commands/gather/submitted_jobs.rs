@@ -2,6 +2,7 @@
 
 use super::cache::Cache;
 use super::containers::{DescribedContainer, read_text};
+use super::exercise::{is_page, may_be_exercise};
 use super::files_around::{any_file_around, files_around, is_script, is_yaml};
 use super::job_jar::submitted_jar_fault;
 use super::missing_paths::{has_files, is_missing_file};
@@ -12,7 +13,7 @@ use super::service_directories::volume_at;
 use super::started_command::StartedCommand;
 use crate::config::dockerfile::BuiltImage;
 use crate::config::manifest::{
-    DerivedImage, FaultKind, JobClient, SubmitCommand, contains_any, is_host_directory,
+    DerivedImage, FaultKind, JobClient, SubmitCommand, contains_any, file_name, is_host_directory,
     plain_client,
 };
 use crate::io::{Bounds, ConfigFile};
@@ -191,7 +192,11 @@ fn exec_lines(compose_file: &Path, bounds: &Bounds) -> Vec<(PathBuf, String)> {
             .collect();
         (!lines.is_empty()).then(|| (path, lines.join("\n")))
     });
-    scripts.take(MOST_JOBS).collect()
+
+    // Only the first fault is reported, and that of a script is more certain.
+    let mut found: Vec<_> = scripts.take(MOST_JOBS).collect();
+    found.sort_by_key(|(path, _)| is_page(path));
+    found
 }
 
 fn job_fault(
@@ -200,7 +205,13 @@ fn job_fault(
     job: &SubmitCommand,
     bounds: &Bounds,
 ) -> Option<FaultKind> {
+    let job_file = job
+        .job_file()
+        .filter(|path| !may_be_exercise(script, file_name(path)));
     let script = script.file_name()?.to_string_lossy().into_owned();
+    if job.has_python_as_jar() {
+        return Some(FaultKind::PythonAsJar { script });
+    }
     if job.starts_python() && lacks_python(container, bounds) {
         let installs_pyflink = installs_pyflink(container, bounds);
         return Some(FaultKind::NoPython {
@@ -209,11 +220,7 @@ fn job_fault(
         });
     }
 
-    // A page can show a file that its reader has to write.
-    let path = job
-        .job_file()
-        .filter(|_| !script.to_lowercase().ends_with(".md"))?;
-    let source = missing_source(container, path, bounds)?;
+    let source = missing_source(container, job_file?, bounds)?;
     Some(FaultKind::MissingJobFile { script, source })
 }
 

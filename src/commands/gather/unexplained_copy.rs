@@ -13,10 +13,6 @@ use crate::config::manifest::{ImageFault, contains_any, file_name};
 use crate::io::ConfigFile;
 use std::path::{Path, PathBuf};
 
-/// With more files or more text, a repository counts as unknown.
-const MOST_FILES: usize = 1_000;
-const MOST_BYTES: usize = 10_000_000;
-
 /// Each check searches the text of the repository, so further missing files are not checked.
 const MOST_SOURCES: usize = 5;
 
@@ -69,25 +65,13 @@ struct FileOrigins {
 impl FileOrigins {
     /// `None` if the repository is too large, or can get files whose names it does not show.
     fn read(root: &Path) -> Option<Self> {
-        let project = ProjectFiles::below(root);
-        if !project.is_complete
-            || project.files.len() > MOST_FILES
-            || root.join(".gitmodules").exists()
-        {
-            return None;
-        }
-
         let (mut file_names, mut text) = (Vec::new(), String::new());
-        let mut room = MOST_BYTES;
-        for path in &project.files {
-            let name = path.file_name()?.to_string_lossy().into_owned();
-            let content = read_text(path).unwrap_or_default();
-            room = room.checked_sub(content.len())?;
+        for (name, content) in ProjectFiles::all_texts(root)? {
             text.extend(origin_lines(&name, &content).flat_map(|line| [line, "\n"]));
             file_names.push(name);
         }
 
-        let builds_jars = project.files.iter().any(|path| is_build_file(path));
+        let builds_jars = file_names.iter().any(|name| is_build_file(Path::new(name)));
         (!text.lines().any(copies_unnamed_files)).then_some(Self {
             file_names,
             text,

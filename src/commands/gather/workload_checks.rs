@@ -8,13 +8,14 @@ use super::image_source::{ImageSource, ProjectImages};
 use super::kustomize;
 use super::listed_file::is_listed;
 use super::old_job::old_job_fault;
+use super::project_accounts::ProjectAccounts;
 use super::project_files::ProjectFiles;
 use super::project_image::base_image;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage};
 use crate::config::manifest::{
     ContainerFault, DerivedImage, FaultKind, MERGE_BY_NAME, Manifest, Object, SecurityFault,
-    ServiceFault, WorkloadFault, absent_plugins_of_base, contains_any, file_name,
+    ServiceFault, WorkloadFault, absent_plugins_of_base, contains_any, file_name, is_snippet,
 };
 use crate::io::{Bounds, ConfigFile};
 use std::cell::LazyCell;
@@ -31,6 +32,7 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
     let is_patch = LazyCell::new(|| {
         file_name(&text.name).contains("patch") && !text.name.contains("dispatch")
             || kustomize::is_patch(text)
+            || is_snippet(&String::from_utf8_lossy(text.bytes))
     });
     let project =
         LazyCell::new(|| Project::around(&bounds.real_path(text.path.as_deref()?)?, bounds));
@@ -94,6 +96,14 @@ fn is_confirmed(fault: &WorkloadFault, read_project: impl Fn() -> Option<Arc<Pro
         WorkloadFault::MissingConfigMap { wanted, .. } => {
             shows(&|project| !project.may_create_config_map(wanted))
         }
+        WorkloadFault::MissingAccount { name, namespace } => shows(&|project| {
+            let accounts = project
+                .accounts
+                .get_or_init(|| ProjectAccounts::read(&project.root));
+            accounts
+                .as_ref()
+                .is_some_and(|accounts| accounts.is_missing(name, namespace.as_deref()))
+        }),
         WorkloadFault::SmallLimitOfOwnImage { image, .. } => {
             shows(&|project| project.builds(image, |built| built.keeps_configuration()))
         }
@@ -187,6 +197,7 @@ pub(super) fn project_directory<'a>(real_path: &'a Path, bounds: &Bounds) -> Opt
 struct Project {
     files: Vec<(PathBuf, String)>,
     root: PathBuf,
+    accounts: OnceLock<Option<ProjectAccounts>>,
     images: OnceLock<ProjectImages>,
     has_default_plugins: OnceLock<bool>,
     renames_images: OnceLock<bool>,
@@ -247,6 +258,7 @@ impl Project {
         Some(Self {
             files,
             root: directory.to_owned(),
+            accounts: OnceLock::new(),
             images: OnceLock::new(),
             has_default_plugins: OnceLock::new(),
             renames_images: OnceLock::new(),

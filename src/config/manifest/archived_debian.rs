@@ -46,8 +46,9 @@ fn has_archived_debian(base: &str) -> bool {
         && tag.split('-').any(|part| ARCHIVED.contains(&part))
 }
 
-/// These images are based on `openjdk`, and were last built before August 2021, when Debian 11 appeared. The
-/// history of apache/flink-docker has the dates.
+/// These images are based on `openjdk`, and were last built before August 2021, when Debian 11
+/// appeared. The history of apache/flink-docker has the dates. `flink:1.0` and `flink:1.1` are
+/// usually names of local builds.
 fn was_replaced_before_debian_11(release: &str) -> bool {
     let patch: Option<u32> = release
         .split('.')
@@ -55,7 +56,7 @@ fn was_replaced_before_debian_11(release: &str) -> bool {
         .and_then(|patch| patch.parse().ok());
     matches!(
         (minor_release(release), patch),
-        (Some((1, ..=10)), _)
+        (Some((1, 2..=10)), _)
             | (Some((1, 11)), Some(..=3))
             | (Some((1, 12)), Some(..=4))
             | (Some((1, 13)), Some(..=1))

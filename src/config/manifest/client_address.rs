@@ -143,11 +143,15 @@ pub(super) fn client_at_rpc_port(container: &FlinkContainer) -> Option<Container
         .then(|| ContainerFault::new(FaultKind::ClientAtRpcPort, container.start_place()))
 }
 
-/// The words of a command, also those inside of a line for a shell.
+/// The words of a command, also those inside of a line for a shell. A line that only prints is left
+/// out.
 pub(super) fn command_words(container: &FlinkContainer) -> Vec<&str> {
     let texts = container.entrypoint.iter().chain(&container.arguments);
     texts
         .flat_map(|text| commands_of(&text.text))
+        .filter(|line| {
+            !line.trim_start().starts_with("echo ") || line.contains([';', '&', '|', '>', '`', '('])
+        })
         .flat_map(|line| line.split([' ', '\t', ';', '"', '\'']))
         .filter(|word| !word.is_empty())
         .collect()

@@ -95,6 +95,29 @@ pub(super) fn missing_config_map(
     ))
 }
 
+/// The ServiceAccount of a process, which the caller looks for. Beside several JobManagers, the pod
+/// can be an unused alternative.
+pub(super) fn missing_account(pod: &Pod, network: &VisibleNetwork<'_>) -> Option<ContainerFault> {
+    let account = pod.service_account.as_ref().filter(|account| {
+        pod.process.is_some() && !["", "default", "null"].contains(&&*account.text)
+    })?;
+    let mut job_managers = network.pods().filter(|other| other.is_job_manager());
+    let job_manager = job_managers
+        .next()
+        .filter(|_| job_managers.next().is_none())?;
+    let is_reported_there = !pod.is_job_manager()
+        && job_manager
+            .service_account
+            .as_ref()
+            .is_some_and(|other| other.text == account.text);
+
+    let fault = WorkloadFault::MissingAccount {
+        name: account.text.clone(),
+        namespace: pod.name.namespace.clone(),
+    };
+    (!is_reported_there).then(|| ContainerFault::of_workload(fault, account.span))
+}
+
 /// Reports several replicas of a JobManager that has the options of its image.
 pub(super) fn replicas_without_ha(pod: &Pod) -> Option<ContainerFault> {
     let process = pod.process.as_ref().filter(|_| {

@@ -140,6 +140,7 @@ pub struct ComposeBuild {
     /// The Dockerfile, relative to the context.
     pub dockerfile: String,
     pub target: Option<String>,
+    /// Names and values. [`super::ImageVariables::resolve_argument`] replaces their variables.
     pub args: Vec<(String, String)>,
     /// True if the value of an argument can come from the environment of Docker Compose.
     pub has_unknown_args: bool,
@@ -488,7 +489,7 @@ fn read_build(build: Part<'_>) -> Option<ComposeBuild> {
                 .is_none_or(|value| ["", "null", "~"].contains(&value) || value.contains('$'))
         }),
         args: args
-            .filter_map(|arg| Some((arg.name.to_owned(), with_default_values(arg.value?))))
+            .filter_map(|arg| Some((arg.name.to_owned(), arg.value?.to_owned())))
             .collect(),
     })
 }

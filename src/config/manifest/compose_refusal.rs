@@ -40,7 +40,27 @@ pub(super) fn find_refusals(root: Part<'_>) -> Vec<ContainerFault> {
         ],
     };
 
-    refusals.into_iter().flatten().map(fault).collect()
+    let mut faults: Vec<ContainerFault> = refusals.into_iter().flatten().map(fault).collect();
+    for fault in &mut faults {
+        add_further_uses(fault, services);
+    }
+    faults
+}
+
+/// Adds the other places of a name that the file does not define.
+fn add_further_uses(fault: &mut ContainerFault, services: Part<'_>) {
+    let FaultKind::RefusedFile(Refusal::Undefined { section, name, .. }) = &fault.kind else {
+        return;
+    };
+
+    // Services can share a place through an alias.
+    let mut starts = HashSet::from([fault.place.start]);
+    fault.other_places = active(services)
+        .flat_map(|(_, service)| references(service))
+        .filter(|reference| reference.section == *section && reference.name == *name)
+        .map(|reference| reference.part.span())
+        .filter(|place| starts.insert(place.start))
+        .collect();
 }
 
 /// The maps, lists and values of a document, each once.

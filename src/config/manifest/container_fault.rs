@@ -168,6 +168,13 @@ pub enum FaultKind {
     MissingJobFile { script: String, source: String },
     /// A client of Flink sends its requests to the JobManager's port for RPC.
     ClientAtRpcPort,
+    /// The file `script` gives `flink run` a file with Python in the place of a jar.
+    PythonAsJar { script: String },
+    /// Services mount this file of a job, and so many `others`, which the repository does not have.
+    MissingMountedJob { source: String, others: usize },
+    /// A service starts an image without an owner in its `name`. The caller checks whether the
+    /// repository builds it.
+    UnbuiltImage { name: String },
     /// A command of the container writes into `flink-conf.yaml`, and its image has Flink 2.
     OldFileInCommand,
     /// No script reads this variable, nor `others` of the same kind. `option` is the one that it should set.
@@ -276,7 +283,7 @@ pub enum FaultKind {
     /// A Dockerfile calls apt in an image whose Debian is only in the archive.
     ArchivedDebian { base: String },
     /// A line of a Dockerfile begins with no instruction.
-    UnknownInstruction,
+    UnknownInstruction { meant: Option<&'static str> },
     /// A Dockerfile downloads a jar of Flink in a version such as `1.16`.
     ShortJarVersion { jar: String },
     /// A container has `FLINK_PROPERTIES` several times.

@@ -19,6 +19,7 @@ use super::job_fault::JobCheck;
 use super::job_manager_address::address_faults;
 use super::leader_options::turns_on_ha;
 use super::link_deployments::{add_operator_plugins, move_faults_of_deployments};
+use super::local_image::local_image;
 use super::lost_argument::{colon_in_command, lost_argument, option_without_flag};
 use super::plugin_jar::absent_plugins;
 use super::process::{ConfigSource, ImageMaker};
@@ -135,6 +136,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     );
     faults.extend(all.iter().filter_map(unchecked_scale));
     faults.extend(unchecked_clients);
+    faults.extend(containers.all.iter().filter_map(local_image));
     faults
 }
 

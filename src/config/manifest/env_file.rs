@@ -1,5 +1,6 @@
 //! Files with environment variables, as Docker Compose reads them (`env_file`).
 
+use super::image::with_default_values;
 use super::names::PROPERTIES;
 use super::properties;
 use super::secret_variable::SecretVariable;
@@ -72,6 +73,20 @@ impl ImageVariables {
 
     pub fn contains(&self, name: &str) -> bool {
         self.0.contains_key(name)
+    }
+
+    /// The value of an argument of a build. Only those that can choose a version get values from
+    /// `.env`: the address of a download can have a password.
+    pub fn resolve_argument(&self, name: &str, value: &str) -> String {
+        if name
+            .to_uppercase()
+            .rsplit('_')
+            .next()
+            .is_some_and(|word| ["IMAGE", "TAG", "VERSION"].contains(&word))
+        {
+            return with_default_values(&self.resolve(value));
+        }
+        with_default_values(value)
     }
 
     /// Replaces `${NAME}` and `${NAME:-default}` by their values, as Docker Compose does.

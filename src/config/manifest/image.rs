@@ -205,6 +205,10 @@ fn versions(name: &str) -> Vec<NamedVersion<'_>> {
     let tag_number = tag.trim_start_matches('v');
     // `flink-kafka:1.19.1-scala_2.12` repeats the tag of its base.
     let has_tag_of_flink = name.contains("flink") && tag.contains("-scala_2.");
+    // `flink-base-1.19.1-scala_2.12:7` has that tag in its name.
+    let before_scala = name.split_once("-scala_2.").map_or("", |(start, _)| start);
+    let has_name_of_flink = before_scala.contains("flink");
+
     for part in name.split(['-', '_', ':', '+']) {
         let number_start = part
             .find(|c: char| c.is_ascii_digit())
@@ -220,7 +224,8 @@ fn versions(name: &str) -> Vec<NamedVersion<'_>> {
             versions.push(NamedVersion {
                 release: number,
                 is_of_flink: program.to_ascii_lowercase().ends_with("flink")
-                    || begins_tag && has_tag_of_flink,
+                    || begins_tag && has_tag_of_flink
+                    || has_name_of_flink && before_scala.ends_with(number),
                 begins_tag,
             });
         }

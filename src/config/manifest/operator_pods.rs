@@ -5,6 +5,7 @@ use super::container_fault::{ContainerFault, FaultKind};
 use super::plain_jars::may_have_jars;
 use super::pod_templates::{JOB_MANAGER, Merged, find_in_pods, is_unfilled, name_of, option};
 use super::probe::{ClosedPort, WEB_PORT, read_probes};
+use super::probe_path::unknown_probe_path;
 use super::workload::list;
 use super::workload_fault::WorkloadFault;
 use super::workload_refusal::{first_repeated, literal};
@@ -48,6 +49,7 @@ pub(super) fn pod_faults(spec: Part<'_>) -> Vec<ContainerFault> {
             pod.refused_restart_policy(),
             pod.failing_web_probe(),
             pod.hidden_jar(),
+            pod.unknown_probe_path(),
         ];
         faults.into_iter().flatten().collect()
     })
@@ -299,6 +301,13 @@ impl<'a> OperatorPod<'a> {
                 "remove this field",
             )
         })
+    }
+
+    /// Checks the template of the JobManager. [`Self::failing_web_probe`] reports a probe in the
+    /// common one.
+    fn unknown_probe_path(&self) -> Option<ContainerFault> {
+        let is_checked = self.is_job_manager && self.pod.list("containers").len() == 1;
+        unknown_probe_path(self.pod.main_container().filter(|_| is_checked)?.own?)
     }
 
     /// A probe of the common template that only a JobManager passes.

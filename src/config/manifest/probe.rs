@@ -4,7 +4,7 @@ use super::placed_text::PlacedText;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 
-const KINDS: [&str; 3] = ["livenessProbe", "startupProbe", "readinessProbe"];
+pub(super) const KINDS: [&str; 3] = ["livenessProbe", "startupProbe", "readinessProbe"];
 
 /// The ports that people choose for the metrics of Flink.
 pub(super) const METRICS_PORTS: std::ops::RangeInclusive<u64> = 9249..=9260;
@@ -69,7 +69,7 @@ pub(super) fn read_probes(container: Part<'_>, is_alone: bool) -> Vec<ContainerP
 }
 
 /// The number of a port that can be written as its name.
-fn port_number(container: Part<'_>, text: &str) -> Option<u64> {
+pub(super) fn port_number(container: Part<'_>, text: &str) -> Option<u64> {
     if let Ok(number) = text.parse() {
         return Some(number);
     }

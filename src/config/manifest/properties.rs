@@ -3,6 +3,7 @@
 //! to Flink as `-Dkey=value`. Up to 1.18 they append the lines to `flink-conf.yaml`.
 
 use super::nested_keys::nested_keys;
+use super::template::contains_any;
 use crate::config::entries::{Config, Entry, Load, Note, NoteKind, Origin, Raw};
 use crate::config::java;
 use crate::config::secrets::is_sensitive;
@@ -21,6 +22,7 @@ pub(super) fn read(text: &str) -> Config {
             config.notes.push(note);
         } else if let Some(entry) = read_line(text, line) {
             config.notes.extend(lost_spaces(&entry));
+            config.notes.extend(kept_comment(&entry));
             config.entries.push(entry);
         }
     }
@@ -56,6 +58,15 @@ fn lost_spaces(entry: &Entry) -> Option<Note> {
     })
 }
 
+fn kept_comment(entry: &Entry) -> Option<Note> {
+    let text = entry.text();
+    let is_quoted = text.starts_with(['"', '\'']) && text.ends_with(['"', '\'']);
+    (!is_quoted && contains_any(&text, &[" #", "\t#"])).then_some(Note {
+        kind: NoteKind::CommentInProperties,
+        span: entry.key_span,
+    })
+}
+
 /// `None` for a line without a key.
 fn read_line(text: &str, line: Span) -> Option<Entry> {
     let colon = line.start + text[line.start..line.end].find(':')?;
@@ -79,6 +90,10 @@ fn read_line(text: &str, line: Span) -> Option<Entry> {
 
 /// Ends each value at its first `#`, as a `flink-conf.yaml` does.
 pub fn remove_comments(config: &mut Config) {
+    config
+        .notes
+        .retain(|note| note.kind != NoteKind::CommentInProperties);
+
     for entry in &mut config.entries {
         if let Raw::Str(text) = &mut entry.raw
             && let Some((value, _)) = text.split_once('#')

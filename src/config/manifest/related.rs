@@ -10,6 +10,7 @@ use super::object_name::ObjectName;
 use super::process::FlinkProcess;
 use super::search::search_documents;
 use super::service::{Network, Pod};
+use super::snippet::is_snippet;
 use super::started::UnconfiguredProcess;
 use super::template::template_reason;
 use crate::config::entries::Entry;
@@ -61,7 +62,7 @@ impl RelatedObjects {
             || ["Flink", "flink", "FLINK", "jobmanager", "taskmanager"]
                 .iter()
                 .any(|word| text.contains(word));
-        if !may_have_objects {
+        if !may_have_objects || is_snippet(text) {
             return Self::default();
         }
         if template_reason(text).is_some() {

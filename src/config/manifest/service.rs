@@ -7,13 +7,16 @@ use super::image::ImageVersion;
 use super::names::PROPERTIES;
 use super::object::Object;
 use super::object_name::ObjectName;
+use super::placed_text::PlacedText;
 use super::pod_container::variable;
 use super::pod_options::PodOptions;
 use super::pod_security::SecuredContainer;
+use super::probe_path::unknown_probe_path;
 use super::process::{FlinkProcess, ImageMaker};
-use super::workload::{WORKLOADS, container_image_maker, list, pod_spec};
+use super::workload::{WORKLOADS, container_image_maker, list, pod_spec, service_account};
 use super::workload_fault::{PodFault, SecurityFault, WorkloadFault};
 use super::workload_fields::all_containers;
+use super::workload_refusal::literal;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use std::collections::BTreeMap;
@@ -168,6 +171,9 @@ pub(super) struct Pod {
     pub(super) own_image: Option<String>,
     pub(super) options: Option<PodOptions>,
     pub(super) security_faults: Vec<(SecurityFault, Span)>,
+    /// A probe of a JobManager that asks for an unknown path.
+    pub(super) probe_fault: Option<ContainerFault>,
+    pub(super) service_account: Option<PlacedText>,
     named_ports: Option<Vec<(u64, String)>>,
 }
 
@@ -190,12 +196,7 @@ impl Pod {
             None => container_image_maker(*container).is_some(),
         });
 
-        let official_image = container.and_then(|container| {
-            let image = container.get("image")?;
-            let text = image.text().filter(|text| !text.contains('$'))?;
-            let version = ImageVersion::of(text).filter(|version| version.is_official)?;
-            Some((version, image.span()))
-        });
+        let official_image = container.and_then(official_image);
         let properties = container.and_then(|container| variable(container, PROPERTIES));
         let process = main.map(|(_, process)| process);
         let options = || PodOptions::read(spec?, container?, process?);
@@ -209,8 +210,14 @@ impl Pod {
         };
         let own_image = container
             .filter(|container| container_image_maker(*container) != Some(ImageMaker::Flink));
+        let is_only_server = process.is_some_and(|p| p.is_job_manager() && p.has_own_localhost);
+
         Some(Self {
             options: options(),
+            probe_fault: container
+                .filter(|_| is_only_server)
+                .and_then(unknown_probe_path),
+            service_account: spec.and_then(service_account).and_then(literal),
             security_faults: secured()
                 .map(|container| container.faults())
                 .unwrap_or_default(),
@@ -240,6 +247,13 @@ impl Pod {
     pub(super) fn is_job_manager(&self) -> bool {
         self.role().is_some_and(|role| role != Role::TaskManager)
     }
+}
+
+fn official_image(container: Part<'_>) -> Option<(ImageVersion, Span)> {
+    let image = container.get("image")?;
+    let text = image.text().filter(|text| !text.contains('$'))?;
+    let version = ImageVersion::of(text).filter(|version| version.is_official)?;
+    Some((version, image.span()))
 }
 
 /// The Services and pods of a file.

@@ -1,7 +1,8 @@
 //! Reports the Services of the JobManager at the configurations of the TaskManagers that call them.
 
 use super::cluster_faults::{
-    missing_config_map, other_version, replicas_without_ha, slots_of_job_manager, unused_config_map,
+    missing_account, missing_config_map, other_version, replicas_without_ha, slots_of_job_manager,
+    unused_config_map,
 };
 use super::container_directories::unmounted_directory;
 use super::container_fault::ContainerFault;
@@ -53,6 +54,8 @@ fn pod_faults(pod: &Pod, network: &VisibleNetwork<'_>, index: &ObjectIndex) -> V
         .filter_map(|key| key.fault(&pod.name, network.config_maps()))
         .collect();
     faults.extend(missing_config_map(pod, network));
+    faults.extend(missing_account(pod, network).filter(|_| index.knows_namespaces));
+    faults.extend(pod.probe_fault.clone());
     if pod.is_job_manager() {
         faults.extend(network.shared_rest_service(pod));
     }

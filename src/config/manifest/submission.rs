@@ -114,6 +114,32 @@ impl SubmitCommand {
             .is_some()
     }
 
+    /// True for `flink run job.py`. Without `-py`, the client opens the file as a jar.
+    pub fn has_python_as_jar(&self) -> bool {
+        const SWITCHES: [&str; 5] = ["--allowNonRestoredState", "--detached", "-d", "-n", "-sae"];
+        const WITH_VALUE: [&str; 6] = [
+            "--fromSavepoint",
+            "--jobmanager",
+            "--parallelism",
+            "-m",
+            "-p",
+            "-s",
+        ];
+
+        let mut words = self.arguments.iter().skip(1);
+        while let Some(word) = words.next() {
+            if WITH_VALUE.contains(&word.as_str()) {
+                words.next();
+            } else if !SWITCHES.contains(&word.as_str()) && !word.starts_with("-D") {
+                return self.client == JobClient::Run
+                    && word.ends_with(".py")
+                    && !word.starts_with('-')
+                    && !word.contains('=');
+            }
+        }
+        false
+    }
+
     /// False if an argument can choose another cluster than that of the JobManager with these names.
     pub fn is_for_cluster(&self, host_names: &[String]) -> bool {
         let names_target = |word: &String| {

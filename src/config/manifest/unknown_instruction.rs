@@ -47,7 +47,9 @@ pub(super) fn unknown_instruction(text: &str) -> Option<ContainerFault> {
         {
             let start = place.end - line.len();
             let fault = ContainerFault::new(
-                FaultKind::UnknownInstruction,
+                FaultKind::UnknownInstruction {
+                    meant: meant_instruction(word),
+                },
                 Span::new(start, start + word.len()),
             );
             return (!may_be_placeholder(word)).then_some(fault);
@@ -55,6 +57,13 @@ pub(super) fn unknown_instruction(text: &str) -> Option<ContainerFault> {
         is_continued = line.trim_end().ends_with('\\');
     }
     None
+}
+
+/// `FROM` for `ROM`. A word in lower case is usually a program.
+fn meant_instruction(word: &str) -> Option<&'static str> {
+    INSTRUCTIONS.into_iter().find(|known| {
+        word.len().abs_diff(known.len()) <= 1 && strsim::osa_distance(word, known) == 1
+    })
 }
 
 /// True for a directive that chooses another parser, or another sign for continued lines.

@@ -60,10 +60,7 @@ pub(super) fn read_object<'a>(kind: &str, object: Part<'a>) -> Vec<(&'a str, Fli
         })
         .collect();
 
-    let account = spec
-        .get("serviceAccountName")
-        .or_else(|| spec.get("serviceAccount"))
-        .and_then(Part::text);
+    let account = service_account(spec).and_then(Part::text);
     let is_only_process = processes.len() == 1;
     for (_, process) in &mut processes {
         process.replicas.clone_from(&replicas);
@@ -76,6 +73,11 @@ pub(super) fn read_object<'a>(kind: &str, object: Part<'a>) -> Vec<(&'a str, Fli
         process.has_own_network = is_only_process && !pod.uses_host_network;
     }
     processes
+}
+
+pub(super) fn service_account(pod: Part<'_>) -> Option<Part<'_>> {
+    pod.get("serviceAccountName")
+        .or_else(|| pod.get("serviceAccount"))
 }
 
 /// True for a Deployment, a Pod and similar objects, whose images are those of their containers.

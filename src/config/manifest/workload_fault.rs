@@ -28,6 +28,13 @@ pub enum WorkloadFault {
     InvalidImage { part: &'static str },
     /// The Flink project has no such tag. The caller checks whether the project builds `image`.
     UnpublishedImage { image: String, fault: ImageFault },
+    /// A `probe` such as `livenessProbe` asks for a path that a JobManager does not have.
+    UnknownProbePath { probe: &'static str },
+    /// The pod names this ServiceAccount. The caller checks whether the project creates it.
+    MissingAccount {
+        name: String,
+        namespace: Option<String>,
+    },
     /// The operator mounts an empty volume over the jar of the job.
     HiddenUserJar,
     /// A pod needs a key that its ConfigMap lacks. The caller checks whether a script adds the key.

@@ -1,0 +1,116 @@
+//! Decides whether only the author of a compose file has its image.
+
+use super::cache::Cache;
+use super::files_around::is_yaml;
+use super::project_files::{ProjectFiles, root_above};
+use crate::config::manifest::{contains_any, image_builds, read_services};
+use crate::io::Bounds;
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+
+/// Commands and plugins that make an image whose name need not be written anywhere.
+const BUILDING_TEXTS: [&str; 12] = [
+    "DockerPlugin",
+    "bmuschko",
+    "docker load",
+    "docker tag",
+    "docker-maven",
+    "dockerfile-maven",
+    "image load",
+    "jib-maven",
+    "podman load",
+    ") build ",
+    "palantir.docker",
+    "tools.jib",
+];
+
+/// True if the Git repository of a compose file neither builds an image with this name, nor says
+/// where it comes from.
+pub(super) fn is_unbuilt(compose_file: &Path, name: &str, bounds: &Bounds) -> bool {
+    static KNOWN: Cache<PathBuf, Option<ImageOrigins>> = Cache::new();
+
+    let Some(root) = compose_file
+        .parent()
+        .and_then(|directory| root_above(directory, bounds))
+    else {
+        return false;
+    };
+    let origins = KNOWN.get(root.to_owned(), || ImageOrigins::read(root));
+    Option::as_ref(&origins).is_some_and(|origins| !origins.may_provide(name))
+}
+
+#[derive(Default)]
+struct ImageOrigins {
+    /// The words of all lines that do more than start an image.
+    words: HashSet<String>,
+    /// Docker Compose calls the image of such a service `PROJECT-SERVICE`.
+    built_services: Vec<String>,
+}
+
+impl ImageOrigins {
+    /// `None` if the repository is too large, or can build an image with any name.
+    fn read(root: &Path) -> Option<Self> {
+        let mut origins = Self::default();
+        for (file_name, text) in ProjectFiles::all_texts(root)? {
+            let names: Vec<String> = image_builds(&file_name, &text)
+                .into_iter()
+                .flat_map(|build| build.names)
+                .collect();
+            if file_name.contains("docker-bake")
+                || contains_any(&text, &BUILDING_TEXTS)
+                || names.iter().any(|name| is_unknown(name))
+            {
+                return None;
+            }
+
+            let is_manifest = is_yaml(Path::new(&file_name));
+            if is_manifest && text.contains("build:") {
+                let built = read_services(&text)
+                    .into_iter()
+                    .filter(|service| service.is_built);
+                origins
+                    .built_services
+                    .extend(built.map(|service| service.name));
+            }
+
+            // With `pull_policy: never`, the author says that the image is local.
+            let starts_images =
+                is_manifest && !contains_any(&text, &["steps:", "pull_policy: never"]);
+            let only_starts = |line: &&str| {
+                starts_images && line.trim_start().starts_with("image:") && !line.contains('#')
+            };
+            let lines = text
+                .lines()
+                .filter(|line| !only_starts(line))
+                .chain(names.iter().map(String::as_str));
+            origins
+                .words
+                .extend(lines.flat_map(possible_names).map(str::to_owned));
+        }
+        Some(origins)
+    }
+
+    fn may_provide(&self, name: &str) -> bool {
+        self.words.contains(name)
+            || self
+                .built_services
+                .iter()
+                .any(|service| name.ends_with(service))
+    }
+}
+
+/// True if a variable or a placeholder stands in front of the tag.
+fn is_unknown(image: &str) -> bool {
+    image
+        .split(':')
+        .next()
+        .unwrap_or(image)
+        .contains(['$', '<', '{', '%'])
+}
+
+/// Also finds `orders` in `${NAME:-orders}` and `orders.tar`.
+fn possible_names(line: &str) -> impl Iterator<Item = &str> {
+    line.split(|c: char| !c.is_ascii_alphanumeric() && !"-._".contains(c))
+        .map(|word| word.trim_matches(['-', '.', '_']))
+        .flat_map(|word| word.split('.').chain([word]))
+}

@@ -1,0 +1,102 @@
+//! Projects that only work on their author's machine, and commands in a README that fail.
+
+use crate::exact_findings::cluster;
+use crate::plain_pods::findings;
+use expect_test::expect;
+
+#[test]
+fn a_local_image_needs_a_build() {
+    let compose = cluster("wren-flink:3", "");
+    expect![[r#"
+        warning MA031: nothing in this repository builds the image `wren-flink`, and its name has no owner or registry: it only starts on a machine that already has it
+          add `build` with its Dockerfile, or write the name under which it is published"#]].assert_eq(&findings(&[("compose.yaml", &compose)]));
+
+    for other in [
+        ("README.md", "Get wren-flink from the platform team."),
+        ("build.bat", "docker build -t wren-flink:3 ."),
+        ("build.sh", "docker build -t \"$1\" ."),
+        ("Makefile", "all:\n\t$(DOCKER) build -t $(NAME)-flink ."),
+        (
+            ".github/workflows/a.yml",
+            "steps:\n- with:\n    image: wren-flink",
+        ),
+        ("pom.xml", "<artifactId>jib-maven-plugin</artifactId>"),
+        (
+            "images/compose.yaml",
+            "services:\n  base:\n    build: .\n    image: wren-flink:3\n",
+        ),
+        ("wren/compose.yaml", "services:\n  flink:\n    build: .\n"),
+    ] {
+        assert!(
+            !findings(&[("compose.yaml", &compose), other]).contains("MA031"),
+            "{other:?}"
+        );
+    }
+    assert_eq!(
+        findings(&[("compose.yaml", &cluster("shop/wren-flink:3", ""))]),
+        ""
+    );
+}
+
+fn with_volume(volume: &str, others: &[(&str, &str)]) -> String {
+    let compose = cluster("shop/flink:1.20.1", "").replace(
+        "    command",
+        &format!("    volumes: ['{volume}']\n    command"),
+    );
+    findings(&[&[("compose.yaml", compose.as_str())], others].concat())
+}
+
+#[test]
+fn a_mounted_job_must_exist() {
+    const VOLUME: &str = "./jobs/orders.sql:/orders.sql";
+
+    expect![[r#"
+        warning MA026: the repository lacks ./jobs/orders.sql: the container gets no file there
+          correct the path, add the file, or delete the volume"#]]
+    .assert_eq(&with_volume(VOLUME, &[]));
+    for other in [
+        ("jobs/orders.sql", ""),
+        ("jobs/orders.sql.template", ""),
+        (".gitignore", "*.sql"),
+        ("tools/make.py", "open('jobs/orders.sql', 'w')"),
+    ] {
+        assert_eq!(with_volume(VOLUME, &[other]), "", "{other:?}");
+    }
+}
+
+fn with_readme(introduction: &str, arguments: &str) -> String {
+    let page =
+        format!("{introduction}\n```\ndocker compose exec jobmanager flink run {arguments}\n```\n");
+    with_volume(
+        "./jobs:/jobs",
+        &[("README.md", &page), ("jobs/orders.py", "")],
+    )
+}
+
+#[test]
+fn a_job_in_python_needs_its_flag() {
+    expect![[r#"
+        warning MA026: README.md calls `flink run` in this container without `-py`: Flink opens the Python file as a jar, and the job never starts
+          in README.md, write `-py` in front of the file"#]].assert_eq(&with_readme("", "-d -p 2 /jobs/orders.py"));
+    for arguments in [
+        "-d -py /jobs/orders.py",
+        "-pyfs /jobs/orders.py -pym orders",
+        "runner.jar /jobs/orders.py",
+    ] {
+        assert_eq!(with_readme("", arguments), "", "{arguments}");
+    }
+}
+
+#[test]
+fn a_readme_names_an_existing_job_unless_its_reader_writes_it() {
+    expect![[r#"
+        warning MA026: README.md submits ./jobs/invoices.py in this container, and that file does not exist: the job never starts
+          correct the name in the command, or add the file to the repository"#]].assert_eq(&with_readme("", "-py /jobs/invoices.py"));
+
+    assert_eq!(with_readme("", "-py /jobs/your_job.py"), "");
+    assert_eq!(
+        with_readme("Create invoices.py first.", "-py /jobs/invoices.py"),
+        ""
+    );
+    assert_eq!(with_readme("# Exercise 2", "-py /jobs/invoices.py"), "");
+}
