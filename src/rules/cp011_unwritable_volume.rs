@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{
-    Disk, FaultKind, HA_DIRECTORY, LOCAL_DIRECTORIES, is_host_directory, path_of_file_uri,
+    Disk, FaultKind, HA_DIRECTORY, JobFault, LOCAL_DIRECTORIES, is_host_directory, path_of_file_uri,
 };
 use crate::flink::{Version, options};
 use crate::report::Severity;
@@ -39,6 +39,8 @@ owner or permissions and names the directory.
 
 The finding is an info if no job of the repository turns checkpoints on, if their interval is commented out, and for a
 directory of the host if the repository names Docker Desktop, but not Linux.
+
+A volume of the TaskManagers with a name such as `output` counts, too, if a job that reads Kafka or CDC writes files there.
 
 ## Why it matters
 Docker gives a new volume to root, and creates a missing directory as root. The images run Flink as the user `flink`, who cannot write there. A job with
@@ -105,6 +107,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             LOCAL_DIRECTORIES => "jobs with RocksDB fail",
             HA_DIRECTORY if reads_results(subject) => "the JobManager does not start",
             HA_DIRECTORY => "the JobManager cannot store jobs",
+            name if options::SAVEPOINTS.contains(&name) => "savepoints fail",
             _ => "jobs with checkpoints fail",
         };
         let (message, help) = message_and_help(volume, mount_path, effect);
@@ -117,7 +120,28 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 
     report_start_directories(subject, findings, reported_volumes);
+    report_output_directory(subject, findings);
     super::cp011_pod_directory::check(subject, findings);
+}
+
+fn report_output_directory(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        if let FaultKind::Job(JobFault::UnwritableOutput {
+            job_file,
+            volume,
+            mount_path,
+        }) = &fault.kind
+        {
+            let (message, help) = message_and_help(
+                volume,
+                mount_path,
+                &format!("{job_file} cannot write its files"),
+            );
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .help(help);
+        }
+    }
 }
 
 fn is_needed_at_start(subject: &Subject<'_>, source: &str) -> bool {
@@ -173,7 +197,7 @@ fn message_and_help(volume: &str, mount_path: &str, effect: &str) -> (String, St
                 "on Linux, Docker creates the missing directory {volume} for root, and Flink runs as the user flink: {effect}"
             ),
             format!(
-                "create it first, for Flink's user: `mkdir -p {volume} && sudo chown 9999:9999 {volume}`"
+                "create it first, in the directory of the compose file: `mkdir -p {volume} && sudo chown 9999:9999 {volume}`"
             ),
         )
     } else {

@@ -123,9 +123,7 @@ fn elsewhere(
         .entry(severity, entry, message)
         .note(format!("only in Flink {}", releases.describe()));
     let Some(key) = current_key else {
-        finding.help(format!(
-            "delete the option: Flink {version} has none that replaces it"
-        ));
+        finding.help(deletion_text(subject, &entry.key));
         return;
     };
 
@@ -204,6 +202,19 @@ fn unused(subject: &Subject<'_>, findings: &mut Findings<'_>, entry: &Entry, rel
         )
         .note("removed before Flink 1.12")
         .help(help);
+}
+
+/// "delete the option: Flink 2.0 has none that replaces it"
+fn deletion_text(subject: &Subject<'_>, key: &str) -> String {
+    match key.split_once(".heap.") {
+        Some((process @ ("jobmanager" | "taskmanager"), _)) => format!(
+            "delete the option; for another size, set `{process}.memory.process.size`, which includes more than the heap"
+        ),
+        _ => format!(
+            "delete the option: Flink {} has none that replaces it",
+            subject.version()
+        ),
+    }
 }
 
 #[cfg(test)]

@@ -351,7 +351,18 @@ fn is_secret(entry: &Entry, version: Version) -> bool {
         }
         _ => false,
     };
-    !(java::trim(&text).is_empty() || is_masked || is_switch || has_type)
+    !(java::trim(&text).is_empty()
+        || is_masked
+        || is_switch
+        || has_type
+        || names_provider(&key, &text))
+}
+
+/// True for the class in an option such as `fs.azure.account.keyprovider.ACCOUNT`.
+fn names_provider(key: &str, value: &str) -> bool {
+    key.contains("provider")
+        && value.contains('.')
+        && value.trim_end_matches(['"', '\'']).ends_with("Provider")
 }
 
 /// True if a part of the value is a secret that is not masked yet.

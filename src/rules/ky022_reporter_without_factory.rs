@@ -78,7 +78,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 entry,
                 "from Flink 1.17 on, this reporter does not start: it needs a factory",
             )
-            .help(help)
+            .help(help + &gateway_hint_text(subject, entry))
             .fix(
                 "name the factory",
                 false,
@@ -177,6 +177,16 @@ fn check_missing_factory(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 "set `metrics.reporter.{name}.factory.class` to the class of its factory"
             ));
     }
+}
+
+/// "; also set `metrics.reporter.push.hostUrl` ...", for a Pushgateway without an address.
+fn gateway_hint_text(subject: &Subject<'_>, class: &Entry) -> String {
+    let prefix = class.key.trim_end_matches("class");
+    let is_set = |name: &&str| subject.config.get(&format!("{prefix}{name}")).is_some();
+    if !class.text().contains("PushGateway") || ["host", "hostUrl"].iter().any(is_set) {
+        return String::new();
+    }
+    format!("; also set `{prefix}hostUrl` to the address of the Pushgateway")
 }
 
 fn names_factory(entry: &Entry) -> bool {

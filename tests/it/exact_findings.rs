@@ -178,3 +178,59 @@ fn no_help_trusts_a_directory_that_a_new_pod_lacks() {
         .contains("first move `state.checkpoints.dir`")
     );
 }
+
+#[test]
+fn a_class_is_no_secret() {
+    let option = "fs.azure.account.keyprovider.wren.blob.core.windows.net: org.apache.flink.fs.azurefs.EnvironmentVariableKeyProvider";
+    assert_eq!(with_options("flink:1.20.1", option), "");
+}
+
+#[test]
+fn help_names_the_option_that_is_needed_instead_or_besides() {
+    let options = "jobmanager.heap.size: 2g\nmetrics.reporter.push.class: org.apache.flink.metrics.prometheus.PrometheusPushGatewayReporter";
+    let files = [
+        ("compose.yaml", &*cluster("flink:2.0.0", options)),
+        (
+            "monitoring.yaml",
+            "services:\n  prometheus:\n    image: prom/prometheus\n",
+        ),
+    ];
+    expect![[r#"
+        warning KY003: Flink 2.0 ignores `jobmanager.heap.size`: it no longer has this option
+          delete the option; for another size, set `jobmanager.memory.process.size`, which includes more than the heap
+        warning KY022: from Flink 1.17 on, this reporter does not start: it needs a factory
+          write `metrics.reporter.push.factory.class: org.apache.flink.metrics.prometheus.PrometheusPushGatewayReporterFactory` instead; also set `metrics.reporter.push.hostUrl` to the address of the Pushgateway"#]].assert_eq(&findings(&files));
+}
+
+#[test]
+fn a_directory_for_savepoints_breaks_no_checkpoint() {
+    let compose = cluster("flink:1.18.1", "state.savepoints.dir: file:///saved").replace(
+        "    command",
+        "    volumes: ['./saved:/saved']\n    command",
+    );
+    expect![[r#"
+        warning CP011: on Linux, Docker creates the missing directory ./saved for root, and Flink runs as the user flink: savepoints fail
+          create it first, in the directory of the compose file: `mkdir -p ./saved && sudo chown 9999:9999 ./saved`"#]].assert_eq(&findings(&[
+        ("compose.yaml", &compose),
+        ("README.md", "Run `flink savepoint` first."),
+    ]));
+}
+
+#[test]
+fn a_shell_can_forward_the_command_to_the_start_script() {
+    let check = |call: &str| {
+        let fields = format!(
+            "    entrypoint: [sh, -c, 'chown flink /c && exec /docker-entrypoint.sh {call}]\n    volumes: ['./c:/c']\n    command"
+        );
+        let compose = cluster(
+            "flink:1.18.1",
+            "state.checkpoints.dir: file:///c\nexecution.checkpointing.interval: 10s",
+        );
+        findings(&[("compose.yaml", &compose.replacen("    command", &fields, 1))])
+    };
+
+    expect![[r#"
+        warning CP010: the container taskmanager does not have the JobManager's volume at /c: the job cannot be restored from there
+          mount the same volume at /c into both containers; the user flink must own it (`fctl explain CP011`)"#]].assert_eq(&check("$$0 $$@'"));
+    assert_eq!(check("\"$$@\"', --"), check("$$0 $$@'"));
+}

@@ -100,3 +100,25 @@ fn a_readme_names_an_existing_job_unless_its_reader_writes_it() {
     );
     assert_eq!(with_readme("# Exercise 2", "-py /jobs/invoices.py"), "");
 }
+
+#[test]
+fn a_job_needs_a_directory_for_its_results() {
+    const JOB: &str = "CREATE TABLE a (i INT) WITH ('connector' = 'kafka');\n\
+        CREATE TABLE b (i INT) WITH ('connector' = 'filesystem', 'path' = 'file:///output/b');\nINSERT INTO b SELECT * FROM a;\n";
+
+    let compose = cluster("flink:1.20.1", "execution.checkpointing.interval: 10s").replace(
+        "    command",
+        "    volumes: ['./output:/output']\n    command",
+    );
+    let check =
+        |job: &str, other| findings(&[("compose.yaml", &compose), ("orders.sql", job), other]);
+
+    expect![[r#"
+        warning CP011: on Linux, Docker creates the missing directory ./output for root, and Flink runs as the user flink: orders.sql cannot write its files
+          create it first, in the directory of the compose file: `mkdir -p ./output && sudo chown 9999:9999 ./output`"#]].assert_eq(&check(JOB, ("notes.txt", "")));
+    assert_eq!(check(JOB, ("up.sh", "chmod 777 output")), "");
+    assert_eq!(
+        check(&JOB.replace("/output/", "/tmp/"), ("notes.txt", "")),
+        ""
+    );
+}

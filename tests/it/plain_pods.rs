@@ -526,3 +526,19 @@ fn a_snippet_needs_no_command() {
         ""
     );
 }
+
+#[test]
+fn the_volume_of_the_job_manager_alone_is_not_enough() {
+    const CONFIG_MAP: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: conf}\ndata:\n  flink-conf.yaml: |\n    state.checkpoints.dir: file:///data\n    execution.checkpointing.interval: 10s\n";
+    const VOLUMES: &str = "      volumes: [{name: conf, configMap: {name: conf}}, {name: data, persistentVolumeClaim: {claimName: data}}]\n      containers:";
+
+    let mounts =
+        |more| format!("volumeMounts: [{{name: conf, mountPath: /opt/flink/conf}}, {more}]");
+    let pods = objects(&mounts("{name: data, mountPath: /data}"), &mounts(""))
+        .replace("      containers:", VOLUMES);
+    let found = check_with(&pods, &[("conf.yaml", CONFIG_MAP)]);
+    assert!(
+        found.contains("that a TaskManager lacks") && found.contains("ReadWriteMany"),
+        "{found}"
+    );
+}

@@ -215,7 +215,7 @@ fn rules_of_service(release: &str, variable: &str, command: &str) -> Vec<String>
         format!("      - {ADDRESS}\n")
     };
     let text = format!(
-        "services:\n  taskmanager:\n    image: flink:{release}\n{own_command}    environment:\n      - {variable}\n{address}{other_service}"
+        "services:\n  taskmanager:\n    image: flink:{release}\n{own_command}    environment:\n      - '{variable}'\n{address}{other_service}"
     );
     std::fs::write(dir.path().join("compose.yaml"), text).expect("a file");
 

@@ -10,6 +10,7 @@ use super::job_jar::cluster_java_fault;
 use super::kafka_address::unreached_kafka;
 use super::missing_jars::{given_paths, missing_user_jars};
 use super::needed_slots::too_few_slots;
+use super::output_directory::unwritable_output;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::manifest::{DerivedImage, JobCheck, JobFault, contains_any};
 use crate::flink::job_source::{streams_into_files, without_comments};
@@ -34,6 +35,7 @@ pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<JobFa
     let fault = match check {
         JobCheck::Output if code.turns_checkpoints_on => None,
         JobCheck::Output => unfinished_files(jobs, &services, &root),
+        JobCheck::OutputDirectory => unwritable_output(jobs, &services, &file.bounds),
         // Further volumes do not matter for this check.
         JobCheck::Java => return cluster_java_fault(file, &services),
         JobCheck::Kafka => unreached_kafka(jobs, &services, &root, &file.bounds),

@@ -64,9 +64,13 @@ fn missing_mounted_job(
     let jobs = volumes
         .map(|volume| volume.source.as_str())
         .filter(|source| source.ends_with(".py") || source.ends_with(".sql"));
-    first_missing(file, path, jobs, |source, others| {
+    let fault = first_missing(file, path, jobs, |source, others| {
         FaultKind::MissingMountedJob { source, others }
-    }).filter(|fault| matches!(&fault.kind, FaultKind::MissingMountedJob { source, .. } if !is_named_in_code(file, source)))
+    })?;
+    match &fault.kind {
+        FaultKind::MissingMountedJob { source, .. } if is_named_in_code(file, source) => None,
+        _ => Some(fault),
+    }
 }
 
 /// True if a program or a build of the repository names a file, and so can write it.

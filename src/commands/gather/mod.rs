@@ -67,6 +67,7 @@ mod old_job;
 mod one_sided_file;
 mod operator_files;
 pub(crate) mod operator_start_points;
+mod output_directory;
 mod overlays;
 mod project;
 mod project_accounts;

@@ -53,7 +53,7 @@ const PREPARING_PROGRAMS: [&str; 15] = [
 ///
 /// `None` if an earlier command can change the configuration.
 pub(super) fn arguments_after_preparation(command: &[PlacedText]) -> Option<Vec<PlacedText>> {
-    let [shell, flag, line] = command else {
+    let [shell, flag, line, passed @ ..] = command else {
         return None;
     };
     if !is_shell(&shell.text) || !SHELL_FLAGS.contains(&flag.text.as_str()) {
@@ -72,6 +72,10 @@ pub(super) fn arguments_after_preparation(command: &[PlacedText]) -> Option<Vec<
         return None;
     }
 
+    if !passed.is_empty() {
+        return forwarded_arguments(last, passed).map(<[_]>::to_vec);
+    }
+
     let words = first_command(&PlacedText {
         text: last.to_owned(),
         span: line.span,
@@ -79,6 +83,21 @@ pub(super) fn arguments_after_preparation(command: &[PlacedText]) -> Option<Vec<
     let (script, arguments) = words.split_first()?;
     let is_start_script = script.text == START_SCRIPT;
     is_start_script.then(|| arguments.to_vec())
+}
+
+/// What `exec /docker-entrypoint.sh "$@"` gets of the words behind `bash -c LINE`. The first of
+/// them is `$0`.
+fn forwarded_arguments<'a>(call: &str, passed: &'a [PlacedText]) -> Option<&'a [PlacedText]> {
+    // Docker Compose makes `$` of `$$`.
+    let plain = call.replace('"', "").replace("$$", "$");
+    match plain
+        .trim_start_matches("exec ")
+        .strip_prefix(START_SCRIPT)?
+    {
+        " $0 $@" => Some(passed),
+        " $@" => passed.get(1..),
+        _ => None,
+    }
 }
 
 /// Removes what follows `/docker-entrypoint.sh jobmanager &`, if it only waits and submits jobs.

@@ -4,6 +4,7 @@
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum JobCheck {
     Output,
+    OutputDirectory,
     Kafka,
     Java,
     Slots,
@@ -34,6 +35,12 @@ pub enum SlotUse {
 pub enum JobFault {
     /// The job writes files, and nothing turns checkpoints on.
     UnfinishedFiles { job_file: String },
+    /// The job writes files to a volume that belongs to root.
+    UnwritableOutput {
+        job_file: String,
+        volume: String,
+        mount_path: String,
+    },
     /// The job has functions in Python, which the service `task_manager` cannot run.
     NoPyflink {
         job_file: String,
