@@ -267,6 +267,34 @@ fn is_named_like_its_content(text: &FileText<'_>) -> bool {
         && manifest::is_object(&decode::decode_text(text.bytes).text)
 }
 
+/// Divides a searched directory with both of Flink's files, if containers get the file that would be left
+/// out, and not the other one. Any other configuration is returned as it is.
+pub(crate) fn split_directory(file: ConfigFile, args: &TargetArgs) -> Vec<ConfigFile> {
+    if !file.by_walk || !file.by_directory {
+        return vec![file];
+    }
+
+    let (chosen, _) = name_and_path(&file, args, readers::version_of_directory(&file));
+    let paths = ["config.yaml", "flink-conf.yaml"].map(|name| Path::new(&file.given).join(name));
+    let left_out = paths.iter().find(|path| *path != Path::new(&chosen));
+    if !FileReaders::of(left_out.map(PathBuf::as_path), &file).get_no_other_config() {
+        return vec![file];
+    }
+
+    let single_file = |path: PathBuf| ConfigFile {
+        given: path.display().to_string(),
+        beside: Beside {
+            legacy: path.ends_with("flink-conf.yaml"),
+            yaml: path.ends_with("config.yaml"),
+            ..file.beside.clone()
+        },
+        file: Some(path),
+        by_directory: false,
+        ..file.clone()
+    };
+    paths.map(single_file).into()
+}
+
 /// The file to open. `None` for standard input.
 pub(crate) fn config_path(file: &ConfigFile, args: &TargetArgs) -> Option<PathBuf> {
     name_and_path(file, args, None).1

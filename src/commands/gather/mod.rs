@@ -109,7 +109,7 @@ pub(crate) use access::ClusterAccess;
 pub(crate) use arguments::ClusterArguments;
 pub(crate) use assessed::{LoadOptions, LoadedConfig};
 pub(crate) use configuration::{
-    check_stdin, config_path, input_paths, load_config, load_configs, load_values,
+    check_stdin, config_path, input_paths, load_config, load_configs, load_values, split_directory,
 };
 pub(crate) use context::Context;
 pub(crate) use helmfile::{is_helmfile, merged_files};

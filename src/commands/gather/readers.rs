@@ -99,6 +99,12 @@ impl FileReaders {
         !self.readers.is_empty() && self.readers.iter().all(|reader| reader.file.is_mount)
     }
 
+    /// True if containers get the file, and none of them gets a second configuration file.
+    pub(super) fn get_no_other_config(&self) -> bool {
+        let has_one_file = |reader: &FileReader| reader.container.config_files.len() == 1;
+        !self.readers.is_empty() && self.readers.iter().all(has_one_file)
+    }
+
     /// Removes the images that a service builds: the service says more about them.
     fn remove_known_images(&mut self) {
         let services = self

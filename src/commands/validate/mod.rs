@@ -253,10 +253,13 @@ fn find_files(
         total.add(result);
 
         let from = &path.from;
-        let files = found_files.into_iter().map(|file| InputFile {
-            file,
-            from: from.clone(),
-        });
+        let files = found_files
+            .into_iter()
+            .flat_map(|file| gather::split_directory(file, &args.target))
+            .map(|file| InputFile {
+                file,
+                from: from.clone(),
+            });
         if has_one_path {
             return Ok(files.collect());
         }
