@@ -388,6 +388,7 @@ impl Stage {
 
 /// The commands of a `RUN` that always run as they are written, and whose failure ends the build.
 fn required_commands(line: &str) -> Vec<&str> {
+    let line = before_pipe(line);
     let Some(separator) = stopping_separator(line) else {
         return Vec::new();
     };
@@ -413,6 +414,18 @@ fn required_commands(line: &str) -> Vec<&str> {
     });
     commands.retain(|command| !command.is_empty() && (!sets_variable || !command.contains('$')));
     commands
+}
+
+/// `a && b ` for `a && b && c | d`: a pipe hides only the failure of `c`. The whole line if it has no such form.
+fn before_pipe(line: &str) -> &str {
+    let before = line
+        .split_once('|')
+        .and_then(|(before, _)| before.rsplit_once("&&"));
+    let has_fallback = line.contains(';') || line.contains("||");
+    match before {
+        Some((commands, _)) if !has_fallback && !commands.contains(['(', '`', '#']) => commands,
+        _ => line,
+    }
 }
 
 /// What stands between the commands of a `RUN`, if each of them runs and its failure ends the build.
