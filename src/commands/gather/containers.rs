@@ -409,7 +409,12 @@ fn read_build(
     bounds: &Bounds,
 ) -> Option<(PathBuf, PathBuf, BuiltImage)> {
     let context = normalized(&directory.join(&build.context));
-    let path = normalized(&context.join(&build.dockerfile));
+    let mut path = normalized(&context.join(&build.dockerfile));
+    // Docker also accepts this name in lower case.
+    if path.ends_with("Dockerfile") && !path.exists() {
+        path.set_file_name("dockerfile");
+    }
+
     let has_usual_name = is_dockerfile_name(path.file_name()?.to_str()?);
     let is_in_repository = || {
         let real_path = path.canonicalize().ok().filter(|_| bounds.contain(&path));

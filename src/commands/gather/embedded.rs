@@ -146,8 +146,10 @@ fn running_image(
     file: &ConfigFile,
     options: LoadOptions,
 ) -> RunningImage {
+    // A service with its own script and no options shows no process, and the configuration has its name.
     let container = inner
         .service()
+        .or_else(|| inner.object.is_none().then_some(inner.name.as_str()))
         .filter(|_| options.uses_readers)
         .and_then(|service| find_service(file, service));
 
