@@ -6,12 +6,13 @@ use super::exercise::{is_page, may_be_exercise};
 use super::files_around::{any_file_around, files_around, is_script, is_yaml};
 use super::job_jar::submitted_jar_fault;
 use super::missing_paths::{has_files, is_missing_file};
+use super::project_files::{ProjectFiles, repository_root};
 use super::python_functions::task_manager_without_pyflink;
 use super::python_package::installs_pyflink;
 use super::readers::find_service;
 use super::service_directories::volume_at;
 use super::started_command::StartedCommand;
-use crate::config::dockerfile::BuiltImage;
+use crate::config::dockerfile::{BuiltImage, is_dockerfile_name};
 use crate::config::manifest::{
     DerivedImage, FaultKind, JobClient, SubmitCommand, contains_any, file_name, is_host_directory,
     plain_client,
@@ -24,7 +25,7 @@ const MOST_JOBS: usize = 10;
 
 /// Texts, in lower case, with which a file can choose another Python, or add one to a running container.
 const PYTHON_TEXTS: [&str; 9] = [
-    "alternatives",
+    "alternatives -",
     "client.executable",
     "executable:",
     "client_executable",
@@ -75,7 +76,31 @@ pub(super) fn submission_fault(file: &ConfigFile, service: &str) -> Option<Fault
                 })
             })
         });
-    fault.filter(|_| !container.may_have_other_volumes(bounds))
+    fault.filter(|fault| {
+        !container.may_have_other_volumes(bounds)
+            || matches!(fault, FaultKind::NoPython { .. }) && is_described_once(file, &container)
+    })
+}
+
+/// True if a service inherits nothing, and no other compose file of the repository can change it.
+fn is_described_once(file: &ConfigFile, container: &DescribedContainer) -> bool {
+    const MOST_FILES: usize = 500;
+
+    let Some(root) = repository_root(file) else {
+        return false;
+    };
+    let changes_service = |path: &&PathBuf| {
+        let text = read_text(path).unwrap_or_default();
+        if **path == container.path {
+            contains_any(&text, &["volumes_from", "extends:"])
+        } else {
+            text.contains("services:") && text.contains(&container.service)
+        }
+    };
+
+    let project = ProjectFiles::below(&root);
+    let paths: Vec<&PathBuf> = project.files.iter().filter(|path| is_yaml(path)).collect();
+    project.is_complete && paths.len() <= MOST_FILES && !paths.iter().any(changes_service)
 }
 
 /// The jobs that a service submits whenever it starts. Empty if its command can choose between jobs, or stop one.
@@ -163,8 +188,7 @@ fn started_script(command: &StartedCommand<'_>, bounds: &Bounds) -> Option<(Path
 
     let (path, text) = command.script(bounds)?;
     let lower = text.to_lowercase();
-    (!contains_any(&lower, &CHANGING_TEXTS) && !contains_any(&lower, &PYTHON_TEXTS))
-        .then_some((path, text))
+    (!contains_any(&lower, &CHANGING_TEXTS) && !names_python(&text)).then_some((path, text))
 }
 
 /// The scripts and pages around a compose file, each with its first lines that have `exec`. Empty if they can
@@ -248,7 +272,23 @@ fn lacks_python(container: &DescribedContainer, bounds: &Bounds) -> bool {
                 )
             }));
 
-    let names_python = |text: &str| contains_any(&text.to_lowercase(), &PYTHON_TEXTS);
+    // No Dockerfile changes an image that is pulled, unless a build takes the name of that image.
+    let takes_name = |text: &str| {
+        contains_any(
+            text,
+            &["-t flink", "-t apache/flink", "--tag", "docker tag"],
+        )
+    };
+    let is_pulled = || {
+        container.has_official_image
+            && !any_file_around(&container.path, bounds, is_script, takes_name)
+    };
+    let ignores_dockerfiles = is_plain && is_pulled();
+    let can_add_python = |path: &Path| {
+        is_script(path)
+            && !(ignores_dockerfiles && is_dockerfile_name(file_name(&path.to_string_lossy())))
+    };
+
     let config_files = container.config_files.iter().map(|file| &file.host_path);
     let mut own_files = config_files
         .filter(|path| path.exists())
@@ -258,7 +298,12 @@ fn lacks_python(container: &DescribedContainer, bounds: &Bounds) -> bool {
         && own_files.all(|path| {
             bounds.contain(path) && read_text(path).is_some_and(|text| !names_python(&text))
         })
-        && !any_file_around(&container.path, bounds, is_script, names_python)
+        && !any_file_around(&container.path, bounds, can_add_python, names_python)
+}
+
+fn names_python(text: &str) -> bool {
+    // The word "secondary" contains "conda".
+    contains_any(&text.to_lowercase().replace("second", ""), &PYTHON_TEXTS)
 }
 
 /// Where a file of a volume would be on the host, if it is not there and nothing creates it.
