@@ -136,14 +136,24 @@ fn main_classes(text: &str) -> Vec<&str> {
     names.filter(is_class).collect()
 }
 
-/// The directory of a compose file, or the one above `docker` and similar directories.
+/// The directory of a compose file, or the one above `docker`, `infra/docker` and similar directories.
 pub(super) fn project_of(compose_file: &Path) -> Option<&Path> {
     let directory = compose_file.parent()?;
-    let name = directory.file_name().unwrap_or_default().to_string_lossy();
-    if is_compose_directory(&name) {
-        directory.parent()
+    let is_for_compose = |level: &Path| {
+        is_compose_directory(&level.file_name().unwrap_or_default().to_string_lossy())
+    };
+    if !is_for_compose(directory) {
+        return Some(directory);
+    }
+
+    let above = directory.parent()?;
+    let has_root = [directory, above]
+        .iter()
+        .any(|level| level.join(".git").exists());
+    if is_for_compose(above) && !has_root {
+        above.parent()
     } else {
-        Some(directory)
+        Some(above)
     }
 }
 
