@@ -187,7 +187,9 @@ fn advice(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey, is_set: boo
         );
     }
     // Only the end of the names is similar, as for `source.idle.timeout`.
-    if !is_critical(key) && !begins_like(&entry.key, similar_to) {
+    let is_doubtful =
+        !begins_like(&entry.key, similar_to) || has_other_subject(&entry.key, similar_to);
+    if !is_critical(key) && is_doubtful {
         return format!(
             "delete this line, or write `{key}` if you mean that option of Flink {version}"
         );
@@ -246,6 +248,19 @@ fn has_unfit_value(subject: &Subject<'_>, entry: &Entry, key: &str) -> bool {
 fn begins_like(key: &str, other: &str) -> bool {
     let first_part = |key: &'_ str| key.split('.').next().unwrap_or("").to_owned();
     nearest(&first_part(key), [first_part(other).as_str()]).is_some()
+}
+
+/// True for `web.session.timeout` and `web.timeout`: only the additional part says what the key is about.
+fn has_other_subject(key: &str, option: &str) -> bool {
+    let parts: Vec<&str> = key.split('.').collect();
+    match parts[..] {
+        [
+            ref group @ ..,
+            _,
+            last @ ("enabled" | "interval" | "size" | "timeout"),
+        ] => option == format!("{}.{last}", group.join(".")),
+        _ => false,
+    }
 }
 
 /// True for `jobmanager.memory.jvm-overhead.size`, which exists only as `.min` and `.max`. Flink may not

@@ -412,6 +412,7 @@ fn report_unsized_containers(
         .iter()
         .map(|process| total_line(subject, *process))
         .collect();
+    let hint = unseen_process_text(subject).unwrap_or_default();
 
     let message =
         format!("this file replaces that of the image, and has no total memory size: {effect}");
@@ -421,8 +422,25 @@ fn report_unsized_containers(
         .rests_on_missing()
         .help(lines.map_or_else(
             || SET_TOTAL.to_owned(),
-            |lines| format!("add {}", lines.join(" and ")),
+            |lines| format!("add {}{hint}", lines.join(" and ")),
         ));
+}
+
+/// "; a JobManager that mounts this ConfigMap needs ...". `None` if fctl knows both processes, or if the
+/// unknown one has a size.
+fn unseen_process_text(subject: &Subject<'_>) -> Option<String> {
+    let started = &subject.target.started.processes;
+    let unseen = [Process::JobManager, Process::TaskManager]
+        .into_iter()
+        .find(|process| started.iter().all(|known| Process::of(known) != *process))?;
+    if subject.target.object.is_none() || unseen.heap(subject.config, subject).is_ok() {
+        return None;
+    }
+
+    let (name, line) = (unseen.name(), total_line(subject, unseen)?);
+    Some(format!(
+        "; a {name} that mounts this ConfigMap needs {line}"
+    ))
 }
 
 /// True if files beside the configuration show that Flink's scripts start both processes with it. A

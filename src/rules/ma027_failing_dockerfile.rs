@@ -128,9 +128,9 @@ pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (Stri
             format!("the directory {directory} does not exist: {program} cannot build the image"),
             "name the directory with the Dockerfile".to_owned(),
         ),
-        ImageFault::MissingDockerfile { path } => (
+        ImageFault::MissingDockerfile { path, similar_name } => (
             format!("{path} does not exist: {program} cannot build the image"),
-            "add the Dockerfile, or correct `build`: the path in `dockerfile` begins in the directory `context`".to_owned(),
+            missing_dockerfile_text(similar_name.as_deref()),
         ),
         ImageFault::MissingCopy { source } => (
             format!(
@@ -185,5 +185,13 @@ fn instruction_help_text(meant: Option<&str>) -> String {
     match meant {
         Some(instruction) => format!("write `{instruction}`"),
         None => "begin it with an instruction such as `RUN` or with `#`, or end the line before it with a backslash".to_owned(),
+    }
+}
+
+/// The help for a missing Dockerfile: "rename DockerFile ..."
+fn missing_dockerfile_text(similar_name: Option<&str>) -> String {
+    match similar_name {
+        Some(name) => format!("rename {name} in that directory with `git mv`: on Linux, upper and lower case differ"),
+        None => "add the Dockerfile, or correct `build`: the path in `dockerfile` begins in the directory `context`".to_owned(),
     }
 }

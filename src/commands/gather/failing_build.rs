@@ -14,6 +14,7 @@ use crate::config::manifest::{
     build_failures, file_name, rpc_generation, shell_in_copy,
 };
 use crate::io::{Bounds, ConfigFile};
+use std::path::Path;
 
 /// Replaces each unchecked build by the reason why it fails, or removes it. `file` is the compose file.
 pub(super) fn check_builds(
@@ -168,7 +169,24 @@ fn missing_dockerfile(container: &DescribedContainer, bounds: &Bounds) -> Option
         && !exists_from_root(&container.path, &path)
         && !read_text(&container.path).is_some_and(|text| text.contains("extends:"))
         && is_never_created(&container.path, &path, bounds);
-    is_missing.then_some(ImageFault::MissingDockerfile { path })
+    is_missing.then(|| ImageFault::MissingDockerfile {
+        path,
+        similar_name: name_in_other_case(&context.join(name), bounds),
+    })
+}
+
+/// `DockerFile`, if the directory of a missing `Dockerfile` has that file.
+fn name_in_other_case(missing: &Path, bounds: &Bounds) -> Option<String> {
+    let wanted = missing.file_name()?;
+    let directory = missing.parent().filter(|parent| bounds.contain(parent))?;
+    let names = std::fs::read_dir(directory)
+        .ok()?
+        .flatten()
+        .map(|entry| entry.file_name());
+    let similar = names
+        .filter(|name| name.eq_ignore_ascii_case(wanted))
+        .min()?;
+    similar.into_string().ok()
 }
 
 /// Reports a Dockerfile that has nothing but comments.

@@ -167,5 +167,29 @@ fn use_variable_text(
     } else {
         return None;
     };
-    Some(format!("set its options in `FLINK_PROPERTIES`, {reason}"))
+    let condition = if may_skip_start_script(container) {
+        "; that variable only has an effect if the container's entry point calls `/docker-entrypoint.sh`"
+    } else {
+        ""
+    };
+    Some(format!(
+        "set its options in `FLINK_PROPERTIES`, {reason}{condition}"
+    ))
+}
+
+/// True if the service or its Dockerfile has an entry point that does not name the image's start script.
+fn may_skip_start_script(container: &DescribedContainer) -> bool {
+    let variables = &container.variables;
+    let of_image = container
+        .built_image
+        .as_ref()
+        .and_then(|image| image.entrypoint.as_ref());
+    variables
+        .entrypoint
+        .as_ref()
+        .or(of_image)
+        .is_some_and(|entrypoint| {
+            let mut words = variables.command.iter().chain([entrypoint]);
+            !words.any(|word| word.contains("docker-entrypoint"))
+        })
 }

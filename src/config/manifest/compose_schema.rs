@@ -44,6 +44,15 @@ const SECTIONS: [(&str, &str); 2] = [
     ("volumes", "driver driver_opts external labels name"),
 ];
 
+/// The keys of a service in the format without `services`, each with what has replaced it.
+const OLD_KEYS: [(&str, &str); 5] = [
+    ("dockerfile", "`context` and `dockerfile` below `build`"),
+    ("log_driver", "`driver` below `logging`"),
+    ("log_opt", "`options` below `logging`"),
+    ("net", "`network_mode`"),
+    ("volume_driver", "`driver` in the file's `volumes`"),
+];
+
 /// The keys of a service that need a list.
 const LISTS: [&str; 4] = ["expose", "links", "ports", "volumes"];
 
@@ -149,8 +158,13 @@ fn is_allowed(key: Part<'_>, keys: &str) -> bool {
 
 fn unknown_key(key: Part<'_>, value: Part<'_>, parent: &str, keys: &str) -> (Refusal, Span) {
     let key_text = key.text().unwrap_or("");
+    let old_key = OLD_KEYS
+        .iter()
+        .find(|(old, _)| *old == key_text && keys == SERVICE_KEYS);
     let help = if is_service(value) {
         "move this service below `services`, as far indented as the other services".to_owned()
+    } else if let Some((_, new)) = old_key {
+        format!("write {new} instead, for each service that has this key")
     } else if let Some(meant) = similar_key(key_text, keys) {
         format!("write `{meant}`")
     } else {

@@ -6,7 +6,11 @@ pub enum ImageFault {
     /// The directory from which a service builds its image does not exist.
     MissingContext { directory: String },
     /// The Dockerfile of a service does not exist.
-    MissingDockerfile { path: String },
+    MissingDockerfile {
+        path: String,
+        /// The name of a file there that differs only in upper and lower case.
+        similar_name: Option<String>,
+    },
     /// The Dockerfile of a service has no `FROM`.
     NoBase { path: String },
     /// The Dockerfile copies a file that its context does not have.
