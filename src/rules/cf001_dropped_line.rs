@@ -2,7 +2,7 @@
 
 use super::keys::{is_set_by_variable, unset_severity};
 use super::less_costly::is_in_compose;
-use super::wrapped_values::{WrappedValue, find_wrapped_values};
+use super::wrapped_values::{WrappedValue, are_in_text_blocks, find_wrapped_values};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::placeholder::has_placeholder;
 use crate::config::{NoteKind, Span, java};
@@ -90,7 +90,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
     report_dropped_lines(subject, findings, dropped);
     report_foreign_lines(subject, findings, &foreign);
-    no_settings(subject, findings, &others);
+    if !are_in_text_blocks(subject, others.iter().copied()) {
+        no_settings(subject, findings, &others);
+    }
 }
 
 /// Reports a value of which Flink reads only the first line.

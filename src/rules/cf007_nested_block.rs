@@ -1,5 +1,6 @@
 //! CF007: nested YAML in flink-conf.yaml.
 
+use super::wrapped_values::are_in_text_blocks;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::{Block, Config, Entry, NoteKind, Span};
 use crate::flink::catalogue::{self, KeyMeaning};
@@ -16,7 +17,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 A line `key:` in `flink-conf.yaml` with an indented block or a list below it. All blocks of a file are reported in one
 finding, at the outermost key of the first block. The lines inside a block are not checked one by one, because Flink
-does not read them as they were meant.
+does not read them as they were meant. The rule is silent if no option is lost, and all blocks belong to a text below
+`key: |` that CF001 reports.
 
 ## Why it matters
 Flink reads `flink-conf.yaml` line by line and does not support nesting. It ignores the outer key, logs a WARN, and
@@ -159,6 +161,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     };
 
     let meant = MeantOptions::of(subject, &blocks);
+    // CF001 reports the value to which these lines belong.
+    if meant.known.is_empty() && are_in_text_blocks(subject, blocks.iter().map(|(span, _)| *span)) {
+        return;
+    }
+
     let outer_key = subject.source.slice(*span).trim_end_matches(':').trim();
     let others = match rest.len() {
         0 => String::new(),

@@ -64,6 +64,35 @@ pub(super) fn find_wrapped_values<'a>(subject: &Subject<'a>) -> Vec<WrappedValue
     wrapped
 }
 
+/// True if each of the places is in the block of a wrapped value, below `key: |` or `key: >`.
+pub(super) fn are_in_text_blocks(
+    subject: &Subject<'_>,
+    mut places: impl Iterator<Item = Span>,
+) -> bool {
+    const MAX_BLOCKS: usize = 100;
+
+    let text = subject.source.text.as_str();
+    let block_of = |entry: &Entry| {
+        let (start, depth) = (
+            entry.value_span.end,
+            indentation(text, entry.key_span.start),
+        );
+        let is_inside =
+            |line: &&str| line.trim().is_empty() || line.len() - line.trim_start().len() > depth;
+        let lines = text[start..].split_inclusive('\n').take_while(is_inside);
+        start..start + lines.map(str::len).sum::<usize>()
+    };
+
+    let blocks: Vec<_> = find_wrapped_values(subject)
+        .into_iter()
+        .map(|value| value.entry)
+        .filter(|entry| matches!(entry.text().trim_end_matches(['+', '-']), "|" | ">"))
+        .take(MAX_BLOCKS)
+        .map(block_of)
+        .collect();
+    places.all(|place| blocks.iter().any(|block| block.contains(&place.start)))
+}
+
 /// The number of lines that follow the entry directly and set no option themselves.
 fn count_lines_below(subject: &Subject<'_>, entry: &Entry, lines: &[Span]) -> usize {
     let text = subject.source.text.as_str();
