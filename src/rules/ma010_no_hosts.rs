@@ -16,6 +16,9 @@ pub(super) static RULE: Rule = Rule {
 Whether `masters` and `workers` beside the file name a host. Comments do not count. `masters` is only checked if high
 availability uses ZooKeeper, because `start-cluster.sh` does not read it otherwise.
 
+The finding is an info if `jobmanager.rpc.address` is a service of a compose file, and nothing in the Git repository names
+`start-cluster.sh`.
+
 ## Why it matters
 `start-cluster.sh` reports `Starting HA cluster with 0 masters`, and ends without an error. There is no JobManager.
 Without a host in `workers`, there is no TaskManager, and no job can run. That finding is only a warning, because

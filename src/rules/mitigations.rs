@@ -19,6 +19,8 @@ enum Mitigation {
     EmbeddedInBeam(String),
     /// The host of the only ZooKeeper server.
     ZooKeeperInCompose(String),
+    /// The host of the JobManager.
+    JobManagerInCompose(String),
     DockerDesktop,
     ClusterInJob,
     ClusterRole,
@@ -55,6 +57,10 @@ impl Mitigation {
         let is_local = is_in_compose(subject);
 
         match finding.rule {
+            "MA010" => {
+                let address = subject.config.get("jobmanager.rpc.address")?.text();
+                Some(Self::JobManagerInCompose(address.trim().to_owned()))
+            }
             "MA021" => Some(Self::OldKubernetes),
             "KY008" | "MA006" => plain_directory(subject).map(Self::EmbeddedInBeam),
             "CP005" if !subject.settings.checkpointing.is_on => {
@@ -98,6 +104,10 @@ impl Mitigation {
             Self::ZooKeeperInCompose(host) => (
                 repository.has_service(host),
                 "a compose file of the repository starts this ZooKeeper",
+            ),
+            Self::JobManagerInCompose(host) => (
+                repository.has_service(host) && lacks(Sign::StartCluster),
+                "a compose file starts this JobManager, and nothing calls start-cluster.sh",
             ),
             Self::DockerDesktop => (
                 repository.has(Sign::DockerDesktop) && lacks(Sign::Linux),

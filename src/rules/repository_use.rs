@@ -105,6 +105,8 @@ pub(super) enum Sign {
     Prometheus,
     /// Something has a path on S3.
     S3,
+    /// Something names `start-cluster.sh`.
+    StartCluster,
     /// A page names Docker for macOS or Windows.
     DockerDesktop,
     /// A page names Linux.
@@ -202,6 +204,7 @@ fn signs_of_lines(text: &str) -> impl Iterator<Item = Sign> {
     let reporter_options = ["metrics.reporter", "org.apache.flink", "flink-metrics"];
 
     present([
+        (Sign::StartCluster, text.contains("start-cluster")),
         (Sign::Results, contains_any(text, &COLLECTING_TEXTS)),
         (Sign::Kryo, contains_any(text, &KRYO_CONNECTORS)),
         (Sign::S3, contains_any(text, &["s3://", "s3a://", "s3p://"])),
