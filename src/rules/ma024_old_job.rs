@@ -19,7 +19,8 @@ fctl reads the jobs in the same Git repository, and looks for classes that Flink
 and `addSink`. If the image names a version, only the jobs in the project of the manifest count.
 
 The rule is silent if the repository also uses an image of Flink 1 or builds a job for Flink 2, and if kustomize or another
-compose file can replace the image. A job that its Dockerfile starts with `java -jar` does not count.
+compose file can replace the image. A job that its Dockerfile starts with `java -jar` does not count. Neither does one
+outside of the `modules` of a Maven build with other jobs, unless a script or a page names its directory.
 CF013 checks a container that mounts a configuration.
 
 ## Why it matters

@@ -6,6 +6,7 @@ use super::containers::read_text;
 use super::file_text::LoadedConfigs;
 use super::files_around::{has_extension, is_script, is_yaml};
 use super::job_version::built_version;
+use super::maven_modules::is_outside_modules;
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::dockerfile;
 use crate::config::manifest::{contains_any, file_name, path_of_file_uri};
@@ -281,7 +282,10 @@ impl JobCode {
             let version = built_for(path, project);
             let is_old = matches!(api, OldApi::Class(_))
                 || version.is_some_and(|version| version < Version::V2_0.into());
-            if is_old && !brings_own_flink(path, project) {
+            if is_old
+                && !brings_own_flink(path, project)
+                && !is_outside_modules(path, &self.jobs, project)
+            {
                 self.old_job = Some((path.clone(), api));
                 self.old_job_version = version;
                 return;

@@ -57,6 +57,7 @@ mod listed_file;
 mod load;
 mod locate;
 mod login;
+mod maven_modules;
 mod missing_jars;
 mod missing_paths;
 mod mount_advice;
