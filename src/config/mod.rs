@@ -20,6 +20,7 @@ pub mod masters;
 pub mod merge_conflict;
 pub mod migrate;
 pub mod placeholder;
+mod run_commands;
 pub mod secrets;
 pub mod source;
 mod span;
