@@ -83,6 +83,7 @@ mod operator_specs;
 mod other_readings;
 mod other_setups;
 mod other_tools;
+mod overlooked_setups;
 mod own_images;
 mod paths;
 mod plain_files;
