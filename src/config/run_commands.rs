@@ -30,7 +30,8 @@ pub(super) fn required_commands(line: &str) -> Vec<&str> {
     commands
 }
 
-/// `a && b ` for `a && b && c | d`: a pipe hides only the failure of `c`. The whole line if it has no such form.
+/// `a && b ` for `a && b && c | d`: a pipe hides only the failure of `c`. The whole line if it has
+/// no such form.
 fn before_pipe(line: &str) -> &str {
     let before = line
         .split_once('|')
@@ -42,7 +43,8 @@ fn before_pipe(line: &str) -> &str {
     }
 }
 
-/// What stands between the commands of a `RUN`, if each of them runs and its failure ends the build.
+/// What stands between the commands of a `RUN`, if each of them runs and its failure ends the
+/// build.
 fn stopping_separator(line: &str) -> Option<&'static str> {
     const CONTROL_WORDS: [&str; 7] = ["+e", "case", "do", "exit", "then", "trap", "{"];
 

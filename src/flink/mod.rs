@@ -23,6 +23,7 @@ pub mod options;
 pub mod origin;
 pub mod other_files;
 pub mod path;
+pub mod pyflink;
 pub mod quorum;
 pub mod relative;
 pub mod removed_classes;

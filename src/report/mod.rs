@@ -32,6 +32,7 @@ use crate::config::manifest::argument_secrets;
 use crate::config::secrets::{self, Masked};
 use crate::config::{Config, Source, Span};
 use crate::error::Error;
+use crate::flink::pyflink;
 use crate::visible;
 use services::Services;
 use std::borrow::Cow;
@@ -137,7 +138,18 @@ impl File {
     /// The text without secrets, with all of its lines. Stored fingerprints depend on [`Self::masked`].
     pub fn shown(&self) -> &Masked {
         self.shown.get_or_init(|| {
-            let known = [&self.secrets[..], &argument_secrets(&self.source.text)].concat();
+            let text = &self.source.text;
+            // The search for secrets in YAML would take Python's `pass` for a key.
+            if pyflink::is_job(&self.source.name, text.as_bytes()) {
+                return Masked::line_by_line(text, &pyflink::possible_secrets(text));
+            }
+
+            let known = [
+                &self.secrets[..],
+                &argument_secrets(text),
+                &secrets::command_secrets(text),
+            ]
+            .concat();
             let spans = secrets::spans(&self.source, &known);
             Masked::line_by_line(&self.source.text, &spans)
         })

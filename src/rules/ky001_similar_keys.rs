@@ -250,7 +250,8 @@ fn begins_like(key: &str, other: &str) -> bool {
     nearest(&first_part(key), [first_part(other).as_str()]).is_some()
 }
 
-/// True for `web.session.timeout` and `web.timeout`: only the additional part says what the key is about.
+/// True for `web.session.timeout` and `web.timeout`: only the additional part says what the key is
+/// about.
 fn has_other_subject(key: &str, option: &str) -> bool {
     let parts: Vec<&str> = key.split('.').collect();
     match parts[..] {

@@ -426,8 +426,8 @@ fn report_unsized_containers(
         ));
 }
 
-/// "; a JobManager that mounts this ConfigMap needs ...". `None` if fctl knows both processes, or if the
-/// unknown one has a size.
+/// " and `...`; the second line is for a JobManager ...". `None` if fctl knows both processes, or
+/// if the unknown one has a size.
 fn unseen_process_text(subject: &Subject<'_>) -> Option<String> {
     let started = &subject.target.started.processes;
     let unseen = [Process::JobManager, Process::TaskManager]
@@ -439,7 +439,7 @@ fn unseen_process_text(subject: &Subject<'_>) -> Option<String> {
 
     let (name, line) = (unseen.name(), total_line(subject, unseen)?);
     Some(format!(
-        "; a {name} that mounts this ConfigMap needs {line}"
+        " and {line}; the second line is for a {name} that mounts this ConfigMap"
     ))
 }
 

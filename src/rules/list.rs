@@ -132,6 +132,7 @@ pub static RULES: &[&Rule] = &[
     &super::ma029_too_few_slots::RULE,
     &super::ma030_restricted_container::RULE,
     &super::ma031_unpullable_image::RULE,
+    &super::ma032_failing_python_job::RULE,
     &super::rs001_disabled_restart::RULE,
     &super::rs002_implicit_strategy::RULE,
     &super::rs003_no_default_restart::RULE,

@@ -26,6 +26,8 @@ The last stage of each Dockerfile that you name, or that `--recursive` finds:
 - It downloads a jar of Flink from Maven Central in a version with only two numbers, such as 1.16.
 - It calls `apt-get update` on Debian 10 or older, whose packages have moved to `archive.debian.org`. That is the system of tags
   with `buster`, and by their dates that of Flink's images up to 1.11.3, 1.12.4 and 1.13.1.
+- Its base is `openjdk` with only a major version, such as `openjdk:11-jre`. The maintainers deleted such tags in November 2025
+  (see pull request 550 of docker-library/openjdk). fctl does not ask the registry.
 - A line of any stage begins with no instruction, often because the line before it lacks its backslash.
 
 The rule does not check a Dockerfile with `{{`, or with an `ARG` that has no default. A search also leaves out names such as
@@ -67,6 +69,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             FaultKind::ArchivedDebian { base } => (
                 format!("the Debian of `{base}` has moved to the archive: `apt-get update` fails, and Docker cannot build the image"),
                 "first replace the lines of /etc/apt/sources.list by `deb http://archive.debian.org/debian NAME main`, with the name of that Debian, such as buster; or use a newer base, with jars and packages that fit it".to_owned(),
+            ),
+            FaultKind::RemovedBase { base, java } => (
+                format!("Docker Hub has deleted tags such as `{base}`: the build fails on a machine that does not have it yet"),
+                format!("use a tag of `eclipse-temurin` for Java {java}, and check the names of the packages and the path of Java; or start from Flink's own image"),
             ),
             FaultKind::UnknownInstruction { meant } => (
                 "this line begins with no instruction: Docker refuses the Dockerfile".to_owned(),

@@ -1,6 +1,7 @@
 //! RS001: restarts are turned off (`--distribution apache`).
 
 use super::{Check, Findings, Rule, Subject};
+use crate::flink::Version;
 use crate::flink::target::Distribution;
 use crate::report::Severity;
 
@@ -30,8 +31,8 @@ restart-strategy: none
 ```
 
 ## Fix
-Delete the option: jobs with checkpoints then restart by default. Or set `fixed-delay`, `failure-rate` or
-`exponential-delay`.
+Delete the option: jobs with checkpoints then restart by default. Or set `exponential-delay`, which exists since Flink 1.13.
+`fixed-delay` also needs `attempts`, because the default is 1.
 
 ## Flink versions
 All. Checked with the class that loads the strategy in Flink.",
@@ -60,7 +61,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     if settings.ha.mode.value.is_active() {
         message.push_str(", and high availability does not restore it");
     }
-    findings
-        .value(severity, entry, message)
-        .help("delete the option, or set fixed-delay, failure-rate or exponential-delay (Apache Flink 1.12-2.3)");
+    // `fixed-delay` alone has one attempt, and Flink 1.12 has no `exponential-delay`.
+    let help = if version == Version::V1_12 {
+        "delete the option, so that jobs with checkpoints restart (Apache Flink 1.12-2.3)"
+    } else {
+        "write `exponential-delay`, or delete the option, so that jobs with checkpoints restart (Apache Flink 1.12-2.3)"
+    };
+    findings.value(severity, entry, message).help(help);
 }

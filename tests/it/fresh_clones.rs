@@ -93,6 +93,7 @@ fn a_readme_names_an_existing_job_unless_its_reader_writes_it() {
         warning MA026: README.md submits ./jobs/invoices.py in this container, and that file does not exist: the job never starts
           correct the name in the command, or add the file to the repository"#]].assert_eq(&with_readme("", "-py /jobs/invoices.py"));
 
+    assert!(with_readme("", "-py /jobs/mysql_sync.py").contains("MA026"));
     assert_eq!(with_readme("", "-py /jobs/your_job.py"), "");
     assert_eq!(
         with_readme("Create invoices.py first.", "-py /jobs/invoices.py"),

@@ -207,7 +207,7 @@ data:
 
     expect![[r#"
         error KY008: this file replaces that of the image, and has no total memory size: the TaskManager does not start
-          add `taskmanager.memory.process.size: 1728m`; a JobManager that mounts this ConfigMap needs `jobmanager.memory.process.size: 1600m`"#]].assert_eq(&check(""));
+          add `taskmanager.memory.process.size: 1728m` and `jobmanager.memory.process.size: 1600m`; the second line is for a JobManager that mounts this ConfigMap"#]].assert_eq(&check(""));
     assert!(!check("jobmanager.memory.process.size: 2g").contains("a JobManager that"));
 }
 
@@ -260,4 +260,28 @@ fn a_job_outside_of_the_modules_is_not_built() {
     assert!(check("orders", "cd draft && mvn package").contains("MA024"));
     assert!(check("orders</module><module>draft", "").contains("MA024"));
     assert!(check("web", "").contains("MA024"));
+}
+
+#[test]
+fn a_deleted_base_is_reported() {
+    let with_base = |base: &str| {
+        let dockerfile = format!("FROM {base}\nRUN pip install apache-flink\n");
+        findings(&[
+            ("Dockerfile", &dockerfile),
+            ("conf/flink-conf.yaml", "rest.port: 8081\n"),
+        ])
+    };
+
+    expect![[r#"
+        warning MA027: Docker Hub has deleted tags such as `openjdk:11-jre-slim`: the build fails on a machine that does not have it yet
+          use a tag of `eclipse-temurin` for Java 11, and check the names of the packages and the path of Java; or start from Flink's own image"#]].assert_eq(&with_base("openjdk:11-jre-slim"));
+    for base in [
+        "openjdk:11.0.16-jre",
+        "openjdk:8u342",
+        "openjdk:21-ea",
+        "openjdk:11@sha256:ab",
+        "registry.example/openjdk:11",
+    ] {
+        assert_eq!(with_base(base), "", "{base}");
+    }
 }

@@ -521,6 +521,8 @@ fn the_service_account_must_exist() {
 fn a_snippet_needs_no_command() {
     let pod = deployment("jobmanager", ADDRESS).replace("args: [jobmanager], ", "");
     assert!(check_with(&pod, &[]).contains("MA017"));
+    let whole = format!("# Add this Deployment to your other deployments.\n{pod}");
+    assert!(check_with(&whole, &[]).contains("MA017"));
     assert_eq!(
         check_with(&format!("# Add these variables to your pods.\n{pod}"), &[]),
         ""

@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 
 /// The table of one configuration.
 pub(crate) fn config_section(loaded: &LoadedConfig, verbose: bool) -> Section {
-    if loaded.target.started.is_unreadable() {
+    if loaded.target.started.shows_no_settings() {
         return Section::rows(Vec::<Vec<String>>::new()).title(loaded.title());
     }
 

@@ -3,6 +3,7 @@
 use super::assessed::{LoadOptions, LoadedConfig};
 use super::file_text::{FileText, LoadedConfigs, known_version};
 use super::project::Project;
+use super::python_job;
 use super::readers::FileReaders;
 use super::single_dockerfile::{self, is_dockerfile};
 use super::{embedding_file, flink_file, helmfile, job_code, leftover, readers, release};
@@ -12,6 +13,7 @@ use crate::commands::host::{Host, MachineInput};
 use crate::config::{decode, manifest};
 use crate::error::Error;
 use crate::flink::Version;
+use crate::flink::pyflink;
 use crate::flink::target::FileName;
 use crate::io::{self, Beside, ConfigFile, InputPath};
 use crate::words::quoted;
@@ -227,7 +229,10 @@ fn read_configs(
         name => FileName::of(name),
     };
 
-    // Other commands than `validate` need options, and a Dockerfile has none.
+    // Other commands than `validate` need options, and neither a job nor a Dockerfile has any.
+    if pyflink::is_job(&text.name, text.bytes) && (text.file.by_walk || options.uses_readers) {
+        return Ok(python_job::load(&text, args, options));
+    }
     if is_dockerfile(text.file, &text.name)
         && (text.file.by_walk || options.uses_readers && !text.is_read_by_flink(args))
     {
@@ -267,8 +272,8 @@ fn is_named_like_its_content(text: &FileText<'_>) -> bool {
         && manifest::is_object(&decode::decode_text(text.bytes).text)
 }
 
-/// Divides a searched directory with both of Flink's files, if containers get the file that would be left
-/// out, and not the other one. Any other configuration is returned as it is.
+/// Divides a searched directory with both of Flink's files, if containers get the file that would
+/// be left out, and not the other one. Any other configuration is returned as it is.
 pub(crate) fn split_directory(file: ConfigFile, args: &TargetArgs) -> Vec<ConfigFile> {
     if !file.by_walk || !file.by_directory {
         return vec![file];

@@ -146,7 +146,8 @@ fn running_image(
     file: &ConfigFile,
     options: LoadOptions,
 ) -> RunningImage {
-    // A service with its own script and no options shows no process, and the configuration has its name.
+    // A service with its own script and no options shows no process, and the configuration has its
+    // name.
     let container = inner
         .service()
         .or_else(|| inner.object.is_none().then_some(inner.name.as_str()))

@@ -30,8 +30,8 @@ pub(super) fn may_be_exercise(script: &Path, name: &str) -> bool {
 
     let name = name.to_lowercase();
     let stem = name.split('.').next().unwrap_or("");
-    let is_placeholder =
-        contains_any(stem, &PLACEHOLDER_TEXTS) || ["app", "job", "main", "query"].contains(&stem);
+    let is_placeholder = contains_any(&stem.replace("mysql", ""), &PLACEHOLDER_TEXTS)
+        || ["app", "job", "main", "query"].contains(&stem);
 
     let text = read_text(script)
         .unwrap_or_default()

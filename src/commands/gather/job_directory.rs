@@ -136,7 +136,8 @@ fn main_classes(text: &str) -> Vec<&str> {
     names.filter(is_class).collect()
 }
 
-/// The directory of a compose file, or the one above `docker`, `infra/docker` and similar directories.
+/// The directory of a compose file, or the one above `docker`, `infra/docker` and similar
+/// directories.
 pub(super) fn project_of(compose_file: &Path) -> Option<&Path> {
     let directory = compose_file.parent()?;
     let is_for_compose = |level: &Path| {

@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 /// With more scripts, pages and builds, each job counts as built.
 const MOST_FILES: usize = 500;
 
-/// True if a `pom.xml` above a job has modules with other jobs, and no build, script or page names the
-/// directory of this one.
+/// True if a `pom.xml` above a job has modules with other jobs, and no build, script or page names
+/// the directory of this one.
 pub(super) fn is_outside_modules(job: &Path, all_jobs: &[PathBuf], project: &ProjectFiles) -> bool {
     let mut builds = job
         .ancestors()

@@ -74,7 +74,9 @@ mod project;
 mod project_accounts;
 mod project_files;
 mod project_image;
+mod pyflink_versions;
 mod python_functions;
+mod python_job;
 mod python_package;
 pub(crate) mod read_store;
 mod readers;
@@ -114,5 +116,6 @@ pub(crate) use configuration::{
 };
 pub(crate) use context::Context;
 pub(crate) use helmfile::{is_helmfile, merged_files};
+pub(crate) use python_job::is_searched_job;
 pub(crate) use single_dockerfile::is_searched_dockerfile;
 pub(crate) use yarn::{kind, managers, question};

@@ -177,7 +177,8 @@ fn use_variable_text(
     ))
 }
 
-/// True if the service or its Dockerfile has an entry point that does not name the image's start script.
+/// True if the service or its Dockerfile has an entry point that does not name the image's start
+/// script.
 fn may_skip_start_script(container: &DescribedContainer) -> bool {
     let variables = &container.variables;
     let of_image = container

@@ -114,6 +114,7 @@ fn faults_for_search(
     faults.retain(|fault| match fault.kind {
         FaultKind::UnpublishedConnector { .. }
         | FaultKind::ArchivedDebian { .. }
+        | FaultKind::RemovedBase { .. }
         | FaultKind::ShortJarVersion { .. }
         | FaultKind::UnknownInstruction { .. }
         | FaultKind::ArchivedRelease { .. }

@@ -254,7 +254,7 @@ impl Fixer<'_, '_> {
         Some(CheckedText {
             name: file.source.name.clone(),
             text: file.source.text.clone(),
-            masked: file.masked().text.clone(),
+            masked: file.shown().text.clone(),
             findings: all_findings,
         })
     }

@@ -18,7 +18,7 @@ pub(super) struct GuessedVersions {
 /// would change the result.
 pub(super) fn guessed_version(target: &Target) -> Option<Version> {
     let is_guessed = target.version_how == FactSource::Assumed;
-    (is_guessed && !target.started.is_unreadable()).then_some(target.version)
+    (is_guessed && !target.started.shows_no_settings()).then_some(target.version)
 }
 
 impl GuessedVersions {

@@ -61,7 +61,7 @@ fn row(loaded: &LoadedConfig, stats: &FindingStats) -> Vec<String> {
         |(severity, rule)| format!("{} {rule}", severity.name()),
     );
     let mut row = vec![loaded.title().trim_start_matches("./").to_owned(), worst];
-    if loaded.target.started.is_unreadable() {
+    if loaded.target.started.shows_no_settings() {
         return row;
     }
 

@@ -3,6 +3,7 @@
 use super::image_fault::ImageFault;
 use super::job_fault::{JobCheck, JobFault, JobNeed};
 use super::probe::ClosedPort;
+use super::python_fault::PythonFault;
 use super::secret_variable::SecretVariable;
 use super::submission::JobClient;
 use super::workload_fault::{AddressMistake, WorkloadFault};
@@ -53,6 +54,8 @@ pub enum FaultKind {
     PendingJobCheck(JobCheck),
     /// A job of the repository does not work on this cluster.
     Job(JobFault),
+    /// The file is a job for PyFlink, and has a mistake.
+    Python(PythonFault),
     /// A service mounts the jar `source` and `others` more, which the repository does not have.
     MissingJar { source: String, others: usize },
     /// An option for the JVM loads an agent from `path`, which the container does not have.
@@ -282,6 +285,8 @@ pub enum FaultKind {
     RemovedApi(&'static str),
     /// A Dockerfile calls apt in an image whose Debian is only in the archive.
     ArchivedDebian { base: String },
+    /// Docker Hub no longer has the base of a Dockerfile.
+    RemovedBase { base: String, java: u32 },
     /// A line of a Dockerfile begins with no instruction.
     UnknownInstruction { meant: Option<&'static str> },
     /// A Dockerfile downloads a jar of Flink in a version such as `1.16`.

@@ -11,6 +11,7 @@ use super::failing_installation::{apt_command, apt_without_root, is_pip_install,
 use super::image::{ImageVersion, minor_release};
 use super::image_fault::ImageFault;
 use super::published_images::official_version;
+use super::removed_base::removed_base;
 use super::template::contains_any;
 use super::unknown_instruction::unknown_instruction;
 use crate::config::dockerfile::BuiltImage;
@@ -42,7 +43,7 @@ pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Option<Vec<Container
         None => return None,
     };
     kinds.extend(archived_release(image));
-    kinds.extend(archived_debian(image));
+    kinds.extend(removed_base(&image.base).or_else(|| archived_debian(image)));
     kinds.extend(short_jar_version(image).filter(|_| !image.computes_variables()));
 
     let with_place =

@@ -9,6 +9,7 @@ use super::object::Object;
 use super::placed_text::PlacedText;
 use super::service::Network;
 use super::started::{StartedProcesses, UnconfiguredProcess};
+use crate::config::Span;
 use crate::config::entries::{Config, Entry, Load, Reader};
 use std::sync::Arc;
 
@@ -201,6 +202,21 @@ impl Manifest {
         };
         manifest.add_file_faults(Self::DOCKERFILE_PART, faults, text);
         manifest
+    }
+
+    /// A job for PyFlink, with the places that a report hides.
+    pub fn of_python_job(faults: Vec<ContainerFault>, secrets: Vec<Span>) -> Self {
+        let mut inner = EmbeddedConfig::without_options("job".to_owned());
+        inner.started.faults = faults;
+        inner.started.is_job_code = true;
+        Self {
+            secrets: secrets
+                .into_iter()
+                .map(|place| Entry::hidden("", place))
+                .collect(),
+            inner: vec![inner],
+            ..Self::default()
+        }
     }
 
     fn add_file_faults(&mut self, name: &str, faults: Vec<ContainerFault>, text: &str) {

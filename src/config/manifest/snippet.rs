@@ -8,6 +8,7 @@ pub fn is_snippet(text: &str) -> bool {
     header.map(str::to_lowercase).any(|line| {
         line.split_once("to your ").is_some_and(|(start, target)| {
             contains_any(start, &["add these", "add this"])
+                && !contains_any(start, &["deployment", "file", "manifest", "statefulset"])
                 && contains_any(target, &["deployment", "pod", "statefulset"])
         })
     })

@@ -84,6 +84,8 @@ pub struct StartedProcesses {
     /// For the values or a ConfigMap of a chart: each path at which its pods can have a volume. `None` if that is
     /// not known.
     pub chart_mount_paths: Option<Vec<String>>,
+    /// True if the file is the code of a job, and no configuration.
+    pub is_job_code: bool,
 }
 
 impl StartedProcesses {
@@ -92,10 +94,11 @@ impl StartedProcesses {
         self.processes.iter().any(|process| process.is_sample)
     }
 
-    /// True if the file is invalid, so that nothing is known about its options or its Flink version.
-    pub fn is_unreadable(&self) -> bool {
+    /// True if the file is invalid or a job, so that nothing is known about its options or its
+    /// Flink version.
+    pub fn shows_no_settings(&self) -> bool {
         let mut faults = self.faults.iter();
-        faults.any(|fault| fault.kind.is_unreadable_file())
+        self.is_job_code || faults.any(|fault| fault.kind.is_unreadable_file())
     }
 
     /// How many TaskManagers the files are known to start.

@@ -2,12 +2,14 @@
 //!
 //! Not here: the code that masks the output, which is in `report`.
 
+mod command;
 mod file;
 mod find;
 mod forms;
 mod generated;
 pub(super) mod names;
 
+pub use command::command_secrets;
 pub use file::{Masked, spans, values};
 pub(crate) use generated::looks_generated;
 pub use names::{HIDDEN, is_sensitive};

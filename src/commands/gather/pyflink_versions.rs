@@ -1,0 +1,107 @@
+//! Finds the versions of PyFlink with which the jobs of a project can run. `flink run` takes that
+//! of the image, and `python` that of pip. So each version counts that the project names for Flink.
+
+use super::files_around::{has_extension, is_script, is_yaml};
+use super::project_files::ProjectFiles;
+use super::small_file::read_text;
+use crate::config::manifest::contains_any;
+use crate::flink::version::{ALL, NamedVersion, Version};
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+/// With more scripts, pages and settings, all versions count.
+const MOST_FILES: usize = 1_000;
+
+/// What stands in front of a version that is installed, as [`compact`] writes it.
+const INSTALLED: [&str; 8] = [
+    "apache-flink==",
+    "apache-flink=",
+    "apache/flink:",
+    "flink-version=",
+    "flinkversion:v",
+    "fromflink:",
+    "image:flink:",
+    "playgrounds:",
+];
+
+/// The same for a number that may be such a version.
+const MENTIONED: [&str; 5] = [
+    "flink",
+    "flink-",
+    "flink:",
+    "flink-version:",
+    "flink-version:-",
+];
+
+/// The sorted versions. All if the project leaves the version open, and none if it names one that
+/// fctl does not know.
+pub(super) fn project_versions(project: &ProjectFiles) -> Vec<Version> {
+    let is_read = |path: &&PathBuf| {
+        is_script(path)
+            || is_yaml(path)
+            || has_extension(path, &["cfg", "in", "tf", "toml", "txt"])
+            || [".env", "Pipfile", "setup.py"]
+                .iter()
+                .any(|name| path.ends_with(name))
+    };
+    let paths: Vec<&PathBuf> = project.files.iter().filter(is_read).collect();
+
+    let mut named = BTreeSet::new();
+    let mut is_open = !project.is_complete || paths.len() > MOST_FILES;
+    let mut is_installed = false;
+    for path in paths.into_iter().take(MOST_FILES) {
+        let text = read_text(path).unwrap_or_default().to_lowercase();
+        for line in text.lines().filter(|line| line.contains("flink")) {
+            let line = compact(line);
+            named.extend(versions_behind(&INSTALLED, &line));
+            named.extend(versions_behind(&MENTIONED, &line));
+
+            // A page or a comment alone does not prove a version.
+            let code = line.split('#').next().unwrap_or("");
+            let is_page = has_extension(path, &["md"]);
+            if versions_behind(&INSTALLED, code).is_empty() {
+                is_open |= (!is_page || code.contains("pip")) && takes_any_version(code);
+            } else {
+                is_installed |= !is_page;
+            }
+        }
+    }
+
+    match named.into_iter().map(NamedVersion::known).collect() {
+        Some(_) if is_open || !is_installed => ALL.to_vec(),
+        Some(versions) => versions,
+        None => Vec::new(),
+    }
+}
+
+/// `flink-version=1.20` for `flink_version ?= "1.20"`.
+fn compact(line: &str) -> String {
+    line.replace([' ', '"', '\'', '?'], "")
+        .replace('_', "-")
+        .replace(":=", "=")
+}
+
+fn versions_behind(beginnings: &[&str], line: &str) -> Vec<NamedVersion> {
+    let rests = beginnings
+        .iter()
+        .flat_map(|beginning| line.split(beginning).skip(1));
+    let versions = rests.filter_map(|rest| {
+        let mut numbers = rest.split(|c: char| !c.is_ascii_digit());
+        let (major, minor): (u8, u8) =
+            (numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?);
+
+        // PyFlink exists since 1.9. Other numbers are those of a project's own image, or of Scala.
+        let is_of_pyflink = matches!((major, minor), (1, 9..=20) | (2, ..=9));
+        NamedVersion::read(&format!("{major}.{minor}")).filter(|_| is_of_pyflink)
+    });
+    versions.collect()
+}
+
+/// True for a package or an image of Flink, in a line without a version.
+fn takes_any_version(line: &str) -> bool {
+    let uses_flink = contains_any(
+        line,
+        &["apache-flink", "fromflink", "image:flink:", "apache/flink:"],
+    ) || line == "image:flink";
+    uses_flink && !line.contains("flink-version")
+}

@@ -1,0 +1,95 @@
+//! Checks a job for PyFlink. One that a search finds only appears in the report if it has a fault.
+
+use super::account_permissions::{ProjectScope, scope_of};
+use super::assessed::LoadOptions;
+use super::cache::Cache;
+use super::directory_names::is_old_copy;
+use super::embedded;
+use super::file_text::{FileText, LoadedConfigs};
+use super::pyflink_versions::project_versions;
+use crate::cli::shared::TargetArgs;
+use crate::config::manifest::{ContainerFault, FaultKind, Manifest, file_name, merge_same};
+use crate::config::{Source, decode};
+use crate::flink::pyflink::{find_faults, possible_secrets};
+use crate::flink::version::{ALL, Version};
+use crate::io::ConfigFile;
+use std::path::Path;
+
+/// Directories with tests, which can replace PyFlink, with copies, or with the code of other
+/// people.
+const SKIPPED_DIRECTORIES: [&str; 7] = [
+    ".ipynb_checkpoints",
+    "build",
+    "dist-packages",
+    "flink-python",
+    "site-packages",
+    "test",
+    "tests",
+];
+
+pub(crate) fn is_searched_job(file: &ConfigFile) -> bool {
+    file.by_walk && file.given.ends_with(".py")
+}
+
+pub(super) fn load(text: &FileText<'_>, args: &TargetArgs, options: LoadOptions) -> LoadedConfigs {
+    let file = text.file;
+    let scope = text
+        .path
+        .as_deref()
+        .and_then(|path| scope_of(path, &file.bounds));
+    if file.by_walk && is_skipped(text, scope.as_ref()) {
+        return Vec::new();
+    }
+
+    let content = decode::decode_text(text.bytes).text;
+    let versions = match args.flink_version.or(options.version) {
+        Some(version) => Vec::from_iter(version.known()),
+        // A script can name its own requirements.
+        None if content.contains("# /// script") => ALL.to_vec(),
+        None => scope.map_or_else(|| ALL.to_vec(), |scope| versions_in(&scope)),
+    };
+    let faults = find_faults(&content, &versions)
+        .into_iter()
+        .map(|(place, fault)| ContainerFault::new(FaultKind::Python(fault), place));
+    let faults = merge_same(faults.collect());
+    if file.by_walk && faults.is_empty() {
+        return Vec::new();
+    }
+
+    let manifest = Manifest::of_python_job(faults, possible_secrets(&content));
+    embedded::assess(
+        &Source::new(text.name.as_str(), content),
+        manifest,
+        file,
+        args,
+        options,
+    )
+}
+
+fn versions_in(scope: &ProjectScope) -> Vec<Version> {
+    static KNOWN: Cache<ProjectScope, Vec<Version>> = Cache::new();
+    KNOWN
+        .get(scope.clone(), || project_versions(&scope.files()))
+        .to_vec()
+}
+
+/// True for a test, an old copy, and a file of PyFlink itself.
+fn is_skipped(text: &FileText<'_>, scope: Option<&ProjectScope>) -> bool {
+    let (Some(path), Some(ProjectScope::Tree(top))) = (
+        text.file.bounds.real_path(Path::new(&text.file.given)),
+        scope,
+    ) else {
+        return false;
+    };
+
+    let mut levels = path.ancestors().take_while(|level| level != top);
+    is_old_copy(&text.name)
+        || text.name.ends_with(" copy.py")
+        || file_name(&text.name)
+            .split(['_', '.', ' '])
+            .any(|word| ["conftest", "test"].contains(&word))
+        || levels.any(|level| {
+            SKIPPED_DIRECTORIES.iter().any(|name| level.ends_with(name))
+                || level.join("java_gateway.py").exists()
+        })
+}

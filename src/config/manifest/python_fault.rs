@@ -1,0 +1,29 @@
+//! Why PyFlink rejects the code of a job.
+
+/// `from MODULE import NAME`.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct FailingImport {
+    pub module: String,
+    /// One name, or several with commas between them.
+    pub name: String,
+    /// The newest version of PyFlink that the job can get.
+    pub version: String,
+    /// The versions in which the import works, such as `1.12 to 1.20`.
+    pub available: Option<String>,
+    /// A module that has the name in `version`.
+    pub other_module: Option<&'static str>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum PythonFault {
+    FailingImport(Box<FailingImport>),
+    NoWatermarkStrategy,
+    SourceInPython,
+    SinkInPython,
+    /// An operator without `output_type` feeds a sink for strings.
+    UntypedStream,
+    /// A method has a parameter more than PyFlink gives it.
+    CollectorParameter,
+    /// A method calls `ctx.output`.
+    OutputOfContext,
+}

@@ -1,0 +1,238 @@
+//! The statements of a Python file, and the blocks that they are in.
+
+use super::tokens::{PythonToken, tokens};
+use std::collections::{BTreeSet, HashMap};
+
+/// Later statements are not read.
+const MOST_STATEMENTS: usize = 5_000;
+
+/// A longer statement is data. Only its beginning is read.
+const MOST_TOKENS: usize = 1_000;
+
+/// The search for the value of a variable ends after so many statements with its name.
+const MOST_USES: usize = 30;
+
+/// Python itself refuses deeper indentation.
+const MOST_LEVELS: usize = 100;
+
+pub(super) struct Statement<'a> {
+    pub(super) tokens: Vec<PythonToken<'a>>,
+    index: usize,
+    column: usize,
+    /// The index of the statement that begins the block.
+    parent: Option<usize>,
+}
+
+impl<'a> Statement<'a> {
+    /// The text of a token. Empty behind the last one.
+    pub(super) fn word(&self, index: usize) -> &'a str {
+        self.tokens.get(index).map_or("", |token| token.text)
+    }
+
+    /// The parameters of a function, or the bases of a class.
+    pub(super) fn parameters(&self) -> Vec<&[PythonToken<'a>]> {
+        arguments(self.tokens.get(2..).unwrap_or_default())
+    }
+
+    /// What stands before the `=` of an assignment, and behind it.
+    fn sides(&self) -> Option<(&[PythonToken<'a>], &[PythonToken<'a>])> {
+        let mut depth = 0;
+        let sign = self.tokens.iter().position(|token| {
+            depth += token.nesting();
+            depth == 0 && token.text == "="
+        })?;
+        Some((&self.tokens[..sign], &self.tokens[sign + 1..]))
+    }
+
+    /// True if this statement, which has the name, can give it a value.
+    fn may_bind(&self, name: &str) -> bool {
+        ["class", "def", "for", "with"].contains(&self.word(0))
+            || self
+                .sides()
+                .is_some_and(|(target, _)| has_word(target, &[name]))
+    }
+}
+
+/// A part of a statement.
+#[derive(Clone, Copy)]
+pub(super) struct Expression<'a> {
+    pub(super) tokens: &'a [PythonToken<'a>],
+    pub(super) statement: &'a Statement<'a>,
+}
+
+pub(super) struct Script<'a> {
+    pub(super) statements: Vec<Statement<'a>>,
+    /// For each token, the statements that have it.
+    indices: HashMap<&'a str, BTreeSet<usize>>,
+}
+
+impl<'a> Script<'a> {
+    pub(super) fn read(text: &'a str) -> Self {
+        let mut script = Self {
+            statements: Vec::new(),
+            indices: HashMap::new(),
+        };
+        let (mut current, mut depth, mut line_start) = (Vec::new(), 0, 0);
+
+        for token in tokens(text).filter(|token| !token.text.starts_with(['#', '\\'])) {
+            depth += token.nesting();
+            if token.text != "\n" {
+                current.push(token);
+            } else if depth <= 0 {
+                script.add(std::mem::take(&mut current), line_start);
+                line_start = token.start + 1;
+            }
+        }
+        script.add(current, line_start);
+        script
+    }
+
+    fn add(&mut self, mut tokens: Vec<PythonToken<'a>>, line_start: usize) {
+        let index = self.statements.len();
+        let Some(first) = tokens.first().filter(|_| index < MOST_STATEMENTS) else {
+            return;
+        };
+
+        let column = first.start - line_start;
+        let parent = self
+            .statements
+            .iter()
+            .rposition(|earlier| earlier.column < column);
+        tokens.truncate(MOST_TOKENS);
+        for token in &tokens {
+            self.indices.entry(token.text).or_default().insert(index);
+        }
+        self.statements.push(Statement {
+            tokens,
+            index,
+            column,
+            parent,
+        });
+    }
+
+    /// The statements that begin the blocks around a statement, the innermost first.
+    pub(super) fn blocks_around(
+        &self,
+        statement: &Statement<'a>,
+    ) -> impl Iterator<Item = &Statement<'a>> {
+        let parent_of = |inner: &Statement<'a>| self.statements.get(inner.parent?);
+        std::iter::successors(parent_of(statement), move |inner| parent_of(inner)).take(MOST_LEVELS)
+    }
+
+    /// All statements in the block that `header` begins.
+    pub(super) fn body(
+        &self,
+        header: &Statement<'a>,
+    ) -> impl Iterator<Item = &Statement<'a>> + Clone {
+        self.statements[header.index + 1..]
+            .iter()
+            .take_while(|inner| inner.column > header.column)
+    }
+
+    pub(super) fn catches(&self, errors: &[&str]) -> bool {
+        errors
+            .iter()
+            .flat_map(|error| self.statements_with(error))
+            .any(|statement| statement.word(0) == "except")
+    }
+
+    /// The statements that have a token, in the order of the text.
+    pub(super) fn statements_with(
+        &self,
+        word: &str,
+    ) -> impl DoubleEndedIterator<Item = &Statement<'a>> + use<'_, 'a> {
+        self.indices
+            .get(word)
+            .into_iter()
+            .flatten()
+            .map(|index| &self.statements[*index])
+    }
+
+    pub(super) fn is_decorated(&self, function: &Statement<'a>) -> bool {
+        self.statements[..function.index]
+            .last()
+            .is_some_and(|previous| previous.word(0) == "@")
+    }
+
+    /// The only `class` or `def` with this name.
+    pub(super) fn definition(&self, keyword: &str, name: &str) -> Option<&Statement<'a>> {
+        let mut all = self
+            .statements_with(name)
+            .filter(|statement| statement.word(0) == keyword && statement.word(1) == name);
+        all.next().filter(|_| all.next().is_none())
+    }
+
+    /// True if the file takes a name from PyFlink, and has no class of its own with that name.
+    pub(super) fn imports(&self, name: &str) -> bool {
+        self.definition("class", name).is_none()
+            && self.statements.iter().any(|statement| {
+                starts_with(&statement.tokens, &["from", "pyflink"])
+                    && has_word(&statement.tokens, &[name, "*"])
+            })
+    }
+
+    /// The value that a variable has in a statement. `None` if that depends on a condition or a
+    /// caller.
+    pub(super) fn value_of(&'a self, name: &str, user: &Statement<'a>) -> Option<Expression<'a>> {
+        let statement = self
+            .statements_with(name)
+            .rev()
+            .filter(|other| other.index < user.index)
+            .take(MOST_USES)
+            .find(|earlier| earlier.may_bind(name))?;
+        let (target, tokens) = statement.sides()?;
+
+        let is_plain = target.len() == 1 || starts_with(target, &[name, ":"]);
+        let always_runs = statement
+            .parent
+            .is_none_or(|parent| self.blocks_around(user).any(|block| block.index == parent));
+        (is_plain && always_runs).then_some(Expression { tokens, statement })
+    }
+}
+
+pub(super) fn has_word(tokens: &[PythonToken<'_>], words: &[&str]) -> bool {
+    tokens.iter().any(|token| words.contains(&token.text))
+}
+
+pub(super) fn starts_with(tokens: &[PythonToken<'_>], words: &[&str]) -> bool {
+    tokens
+        .iter()
+        .map(|token| token.text)
+        .take(words.len())
+        .eq(words.iter().copied())
+}
+
+/// The arguments in the brackets with which `tokens` begin.
+pub(super) fn arguments<'t, 'a>(tokens: &'t [PythonToken<'a>]) -> Vec<&'t [PythonToken<'a>]> {
+    let mut all = Vec::new();
+    let (mut depth, mut start) = (0, 1);
+
+    for (index, token) in tokens.iter().enumerate() {
+        depth += token.nesting();
+        if depth <= 0 || depth == 1 && token.text == "," {
+            all.extend(
+                tokens
+                    .get(start..index)
+                    .filter(|argument| !argument.is_empty()),
+            );
+            start = index + 1;
+        }
+        if depth <= 0 {
+            break;
+        }
+    }
+    all
+}
+
+/// Splits tokens in front of the round brackets with which they end.
+pub(super) fn split_brackets<'t, 'a>(
+    tokens: &'t [PythonToken<'a>],
+) -> Option<(&'t [PythonToken<'a>], &'t [PythonToken<'a>])> {
+    tokens.last().filter(|token| token.text == ")")?;
+    let mut depth = 0;
+    let start = tokens.iter().rposition(|token| {
+        depth += token.nesting();
+        depth == 0
+    })?;
+    Some(tokens.split_at(start))
+}

@@ -1,0 +1,145 @@
+//! MA032: PyFlink rejects the code of a job.
+
+use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::{FailingImport, FaultKind, PythonFault};
+use crate::flink::version::ALL;
+use crate::report::Severity;
+
+pub(super) static RULE: Rule = Rule {
+    id: "MA032",
+    name: "failing-python-job",
+    severity: Severity::Warning,
+    summary: "A job uses something that its version of PyFlink does not have",
+    explain: "\
+## What it checks
+Each `.py` file that imports from PyFlink, if you name it or `--recursive` finds it:
+
+- It imports a name that `pyflink.common`, `pyflink.datastream` or `pyflink.table` does not have. Imports below `try` or `if` are
+  not checked.
+- It uses a source or a sink that is written in Python. `SourceFunction` and `SinkFunction` only wrap classes of Java.
+- `map`, `flat_map` or `process` has no `output_type`, and its results go to a sink with `SimpleStringSchema`.
+- A function has a parameter for a collector, or calls `ctx.output`. Only Flink's API for Java has those.
+- `from_source` gets `None` as its watermark strategy.
+
+`--flink-version` or `fctl.toml` chooses the version of PyFlink. Otherwise, an import must fail in every version that the
+project's images, requirements, scripts and pages name. If they leave it open, it must fail in all versions. With a version that
+fctl does not know, imports are not checked.
+
+fctl does not run the file, follows no value into another file, and does not check whether anything submits the job. It reads the
+first 5,000 statements, 200 imported names, 50 sources and sinks, and 50 methods. A search leaves out tests, old copies, installed
+packages and files above 512 KiB.
+
+## Why it matters
+The cluster starts, but the job fails: when it is submitted, or at its first record. A change of the Flink version can cause this
+without any change of the job.
+
+## Example
+```python
+orders.map(json.dumps).sink_to(kafka_sink)
+```
+
+## Fix
+```python
+orders.map(json.dumps, output_type=Types.STRING()).sink_to(kafka_sink)
+```
+
+## Flink versions
+All. The names come from the releases on PyPI. The other mistakes were tried with PyFlink 2.3, and with 1.12 or 1.16.",
+    check: Check::Config(check),
+};
+
+fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        if let FaultKind::Python(python) = &fault.kind {
+            let (message, help) = texts(python);
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .also(fault.other_places.iter().copied(), "the same here")
+                .help(help);
+        }
+    }
+}
+
+/// The message and the help.
+fn texts(fault: &PythonFault) -> (String, String) {
+    let (message, help) = match fault {
+        PythonFault::FailingImport(import) => return (import_text(import), import_help(import)),
+        PythonFault::NoWatermarkStrategy => (
+            "`from_source` needs a watermark strategy: with `None`, the job does not start",
+            "write `WatermarkStrategy.no_watermarks()`, and import that class from `pyflink.common`",
+        ),
+        PythonFault::SourceInPython => (
+            "PyFlink cannot run a source that is written in Python: the job does not start",
+            SOURCE_HELP,
+        ),
+        PythonFault::SinkInPython => (
+            "PyFlink cannot run a sink that is written in Python: the job does not start",
+            SINK_HELP,
+        ),
+        PythonFault::UntypedStream => (
+            "without `output_type`, this operator sends bytes to a sink for strings: the job fails at its first result",
+            "add `output_type=Types.STRING()`, import `Types` from `pyflink.common`, and make sure that the function returns strings",
+        ),
+        PythonFault::CollectorParameter => (
+            "PyFlink gives this method no collector: the job fails when it calls the method",
+            "delete this parameter, and emit each result with `yield value`",
+        ),
+        PythonFault::OutputOfContext => (
+            "the context of PyFlink has no `output`: this call fails, and the side output gets nothing",
+            "write `yield tag, value`; side outputs need PyFlink 1.16 or later",
+        ),
+    };
+    (message.to_owned(), help.to_owned())
+}
+
+const SOURCE_HELP: &str = "use a connector, and let a separate program write to it; a few records can also come from a `flat_map` behind `env.from_collection([0])`";
+
+const SINK_HELP: &str = "use a connector, or write each record in the `map` method of a `MapFunction` and pass that to `.map`; a restart can then write records twice";
+
+/// "PyFlink 2.0 has no `TimeCharacteristic` in `pyflink.datastream`: the import fails"
+fn import_text(import: &FailingImport) -> String {
+    let [oldest, .., newest] = ALL;
+    let FailingImport {
+        module,
+        name,
+        version,
+        ..
+    } = import;
+    let missing = if name == "*" {
+        format!("module `{module}`")
+    } else {
+        format!("`{name}` in `{module}`")
+    };
+
+    if import.available.is_some() {
+        format!("PyFlink {version} has no {missing}: the import fails")
+    } else {
+        format!("PyFlink {oldest} to {newest} have no {missing}: the import fails")
+    }
+}
+
+fn import_help(import: &FailingImport) -> String {
+    let name = &import.name;
+    if let Some(module) = import.other_module {
+        return format!("write `from {module} import {name}`");
+    }
+    if let Some(available) = &import.available {
+        return format!(
+            "rewrite the job without it, or use a PyFlink that has it ({available}); if you already do, name that version with --flink-version"
+        );
+    }
+
+    if name.ends_with("SinkFunction") {
+        SINK_HELP.to_owned()
+    } else if name.ends_with("SourceFunction") {
+        SOURCE_HELP.to_owned()
+    } else if let Some(plain @ ("FilterFunction" | "FlatMapFunction" | "MapFunction")) =
+        name.strip_prefix("Rich")
+    {
+        format!(
+            "use `{plain}` from `pyflink.datastream.functions`, which has `open` and `close`, too"
+        )
+    } else {
+        "delete the import if the job does not use it; otherwise, choose a class from the API reference of PyFlink, which has fewer than that of Java".to_owned()
+    }
+}

@@ -1,0 +1,83 @@
+//! A report hides the arguments of commands that can be passwords.
+
+use crate::given_files::repository;
+use crate::support::fctl;
+use expect_test::expect;
+use fctl::config::secrets::{Masked, command_secrets};
+
+#[test]
+fn neither_a_finding_nor_a_diff_shows_a_password() {
+    let text = "services:\n  job:\n    image: flink:1.20.1\n    environment:\n      FLINK_PROPERTIES: |\n        paralelism.default: 2\n    command: standalone-job --job-classname a.B -p h7Kq2\n";
+    let directory = repository(&[("compose.yaml", text)]);
+    for flags in [&["-v"][..], &["--diff", "--unsafe-fixes"]] {
+        let output = fctl(["validate", "compose.yaml"].iter().chain(flags))
+            .dir(directory.path())
+            .run()
+            .stdout;
+        assert!(
+            output.contains("a.B -p ******") && !output.contains("h7Kq2"),
+            "{output}"
+        );
+    }
+}
+
+#[test]
+fn only_values_that_can_be_passwords_are_hidden() {
+    let text = r#"command: flink run -d -m jobmanager:8081 -p 4 -Da.b=c /jobs/a.jar bob h7Kq2 && sleep infinity
+args: ["standalone-job","-k","h7Kq2 h7Kq2",-k,h7Kq2, --login=bob:h7,Kq2, -k, 471147]
+image: flink:1.20
+# entrypoint: mysql -ph7Kq2 --login='h7Kq2 h7Kq2' -k ${KEY} -k ${KEY:-h7Kq2}
+test: curl -u bob:h7Kq2 http://jobmanager:8081
+containers:
+- args:
+  - -k # the key
+{{- if .Values.key }}
+  - h7Kq2 h7Kq2
+  name: job -k visible
+  env:
+  - JOB_ARGS=-k h7Kq2
+  - name: JOB_ARGS
+    value: "--login h7Kq2"
+  cmd: flink run -s s3://a/b $JAR flink h7Kq2 && flink run a.jar -c h7Kq2 && mc alias set m bob h7Kq2
+  args: [
+  "-ubob:h7Kq2"]
+test:
+  command: standalone-job --job-classname a.B
+  ports: [visible]
+# command: flink run a.jar
+# This is visible.
+job:
+  command: >
+    mkdir -p /data; flink run -py a.py -k \
+      h7Kq2"#;
+    let shown = Masked::line_by_line(text, &command_secrets(text)).text;
+    assert!(!shown.contains("Kq2"), "{shown}");
+    expect![[r#"
+        command: flink run -d -m jobmanager:8081 -p 4 -Da.b=c /jobs/a.jar ****** ****** && sleep infinity
+        args: ["standalone-job","-k","******",-k,******, --login=******, -k, ******]
+        image: flink:1.20
+        # entrypoint: mysql -p****** --login=******' -k ${KEY} -k ******}
+        test: curl -u ****** http://jobmanager:8081
+        containers:
+        - args:
+          - -k #******
+        {{- if .Values.key }}
+          - ******
+          name: job -k visible
+          env:
+          - JOB_ARGS=-k ******
+          - name: JOB_ARGS
+            value: "--login ******"
+          cmd: flink run -s s3://a/b $JAR ****** ****** && flink run a.jar -c ****** && mc alias ****** ****** ****** ******
+          args: [
+          "-u******"]
+        test:
+          command: standalone-job --job-classname a.B
+          ports: [visible]
+        # command: flink run a.jar
+        # This is visible.
+        job:
+          command: >
+            mkdir -p /data; flink run -py a.py -k \
+              ******"#]].assert_eq(&shown);
+}

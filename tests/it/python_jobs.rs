@@ -1,0 +1,337 @@
+//! Jobs that PyFlink rejects (MA032).
+
+use crate::given_files::repository;
+use crate::plain_pods::findings;
+use crate::support::fctl;
+use expect_test::expect;
+use std::process::Command;
+
+const START: &str = include_str!("../pyflink/start.py");
+
+/// A job with `<wrong|right>` at each place that the help changes.
+struct Mistake {
+    code: &'static str,
+    /// A part of PyFlink's own error.
+    error: &'static str,
+    /// The oldest PyFlink for which the job is written.
+    since: &'static str,
+}
+
+impl Mistake {
+    /// The wrong job and the right one.
+    fn jobs(&self) -> [String; 2] {
+        [0, 1].map(|choice| {
+            let parts = self
+                .code
+                .split(['<', '>'])
+                .map(|part| part.split('|').nth(choice).unwrap_or(part));
+            format!(
+                "{START}{}\nenv.execute('wren')\n",
+                parts.collect::<String>()
+            )
+        })
+    }
+}
+
+const MISTAKES: [Mistake; 13] = [
+    Mistake {
+        code: "from pyflink.<common|datastream> import CheckpointingMode\nwords.print()",
+        error: "ImportError",
+        since: "1.12",
+    },
+    Mistake {
+        code: "words.map(lambda word: word<|, output_type=Types.STRING()>).add_sink(string_sink())",
+        error: "[B cannot be cast",
+        since: "1.12",
+    },
+    Mistake {
+        code: "parts = words.flat_map(lambda word: [word]<|, output_type=Types.STRING()>)\nparts.filter(bool).name('a').add_sink(string_sink())",
+        error: "[B cannot be cast",
+        since: "1.13",
+    },
+    Mistake {
+        code: "class Copy(KeyedProcessFunction):\n  def process_element(self, value, ctx):\n    yield value\nwords.key_by(lambda word: word).process(Copy()<|, output_type=Types.STRING()>).add_sink(string_sink())",
+        error: "[B cannot be cast",
+        since: "1.12",
+    },
+    Mistake {
+        code: "class Store(<Sink|Map>Function):\n  def __init__(self):\n    pass\n  def <invoke|map>(self, value):\n    pass\nwords.<add_sink|map>(Store())",
+        error: "_j_function",
+        since: "1.12",
+    },
+    Mistake {
+        code: "class Sensor(<Source|FlatMap>Function):\n  def <run|flat_map>(self, start):\n    yield 1\nenv.<add_source|from_collection([0]).flat_map>(Sensor()).print()",
+        error: "source_func",
+        since: "1.12",
+    },
+    Mistake {
+        code: "from pyflink.datastream.connectors import NumberSequenceSource\nenv.from_source(NumberSequenceSource(1, 2), <None|WatermarkStrategy.no_watermarks()>, 'a').print()",
+        error: "_j_watermark_strategy",
+        since: "1.13",
+    },
+    Mistake {
+        code: "class Copy(FlatMapFunction):\n  def flat_map(self, value<, out|>):\n    yield value\nwords.flat_map(Copy()).print()",
+        error: "argument: 'out'",
+        since: "1.12",
+    },
+    Mistake {
+        code: "class Copy(ProcessFunction):\n  def process_element(self, value, ctx<, out|>):\n    yield value\nwords.process(Copy()).print()",
+        error: "argument: 'out'",
+        since: "1.12",
+    },
+    Mistake {
+        code: "class Later(KeyedProcessFunction):\n  def process_element(self, value, ctx):\n    ctx.timer_service().register_event_time_timer(1)\n  def on_timer(self, time, ctx<, out|>):\n    yield time\nwords.key_by(lambda word: word).process(Later()).print()",
+        error: "argument: 'out'",
+        since: "1.13",
+    },
+    Mistake {
+        code: "class Both(CoProcessFunction):\n  def process_element1(self, value, ctx<, out|>):\n    yield value\n  def process_element2(self, value, ctx<, out|>):\n    yield value\nwords.connect(words).process(Both()).print()",
+        error: "argument: 'out'",
+        since: "1.16",
+    },
+    Mistake {
+        code: "class Count(ProcessWindowFunction):\n  def process(self, key, context, elements<, out|>):\n    yield key\nwords.key_by(lambda word: word).count_window(1).process(Count()).print()",
+        error: "argument: 'out'",
+        since: "1.16",
+    },
+    Mistake {
+        code: "from pyflink.datastream import OutputTag\ntag = OutputTag('late')\nclass Split(ProcessFunction):\n  def process_element(self, value, ctx):\n    <ctx.output(tag, value)|yield tag, value>\nwords.process(Split()).get_side_output(tag).print()",
+        error: "no attribute 'output'",
+        since: "1.16",
+    },
+];
+
+/// The findings in a repository with the job. A search needs a configuration, too.
+fn check_with(job: &str, others: &[(&str, &str)]) -> String {
+    findings(
+        &[
+            &[
+                ("orders.py", job),
+                ("conf/flink-conf.yaml", "rest.port: 8081\n"),
+            ],
+            others,
+        ]
+        .concat(),
+    )
+}
+
+fn check(code: &str) -> String {
+    check_with(&format!("{START}{code}"), &[])
+}
+
+#[test]
+fn each_mistake_has_one_finding_that_its_help_removes() {
+    let mut all = Vec::new();
+    for [wrong, right] in MISTAKES.iter().map(Mistake::jobs) {
+        let found = check_with(&wrong, &[]);
+        assert_eq!(found.matches("MA032").count(), 1, "{wrong}");
+        assert_eq!(check_with(&wrong.replace('\n', "\r\n"), &[]), found);
+        assert_eq!(check_with(&right, &[]), "");
+        all.push(found);
+    }
+    all.dedup();
+    expect![[r#"
+        warning MA032: PyFlink 1.12 to 2.3 have no `CheckpointingMode` in `pyflink.common`: the import fails
+          write `from pyflink.datastream import CheckpointingMode`
+        warning MA032: without `output_type`, this operator sends bytes to a sink for strings: the job fails at its first result
+          add `output_type=Types.STRING()`, import `Types` from `pyflink.common`, and make sure that the function returns strings
+        warning MA032: PyFlink cannot run a sink that is written in Python: the job does not start
+          use a connector, or write each record in the `map` method of a `MapFunction` and pass that to `.map`; a restart can then write records twice
+        warning MA032: PyFlink cannot run a source that is written in Python: the job does not start
+          use a connector, and let a separate program write to it; a few records can also come from a `flat_map` behind `env.from_collection([0])`
+        warning MA032: `from_source` needs a watermark strategy: with `None`, the job does not start
+          write `WatermarkStrategy.no_watermarks()`, and import that class from `pyflink.common`
+        warning MA032: PyFlink gives this method no collector: the job fails when it calls the method
+          delete this parameter, and emit each result with `yield value`
+        warning MA032: the context of PyFlink has no `output`: this call fails, and the side output gets nothing
+          write `yield tag, value`; side outputs need PyFlink 1.16 or later"#]].assert_eq(&all.join("\n"));
+}
+
+#[test]
+#[ignore = "needs PyFlink: tests/run pyflink"]
+fn pyflink_rejects_each_mistake_and_runs_its_correction() {
+    let environment =
+        std::env::var("FCTL_TEST_PYFLINK").expect("a virtual environment with PyFlink");
+    let path = format!("{environment}/bin:{}", std::env::var("PATH").expect("PATH"));
+    let run = |job: &str| {
+        let options = [
+            "jobmanager.bind-host",
+            "taskmanager.bind-host",
+            "rest.bind-address",
+        ]
+        .map(|key| format!("{key}: 127.0.0.1\n"))
+        .concat();
+        let directory = repository(&[
+            ("job.py", job),
+            ("flink-conf.yaml", &options),
+            ("config.yaml", &options),
+        ]);
+        let output = Command::new("timeout")
+            .args(["180", "python", "job.py"])
+            .env("PATH", &path)
+            .env("FLINK_CONF_DIR", directory.path())
+            .current_dir(&directory)
+            .output()
+            .expect("Python");
+        (
+            output.status.success(),
+            String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned(),
+        )
+    };
+
+    let (has_pyflink, version) = run("from pyflink.version import __version__\nprint(__version__)");
+    assert!(has_pyflink, "{version}");
+    for mistake in MISTAKES
+        .iter()
+        .filter(|mistake| mistake.since <= version.as_str())
+    {
+        let [wrong, right] = mistake.jobs();
+        let (has_finished, output) = run(&wrong);
+        assert!(
+            !has_finished && output.contains(mistake.error),
+            "{}\n{output}",
+            mistake.code
+        );
+        let (has_finished, output) = run(&right);
+        assert!(has_finished, "{}\n{output}", mistake.code);
+    }
+}
+
+#[test]
+fn code_that_can_work_has_no_finding() {
+    for code in [
+        "try:\n  from pyflink.common import Wren\nexcept ImportError:\n  pass",
+        "if TYPE_CHECKING:\n  from pyflink.common import Wren",
+        "'''\nfrom pyflink.common import Wren\n'''",
+        "from pyflink.ml.linalg import Vectors",
+        "from pyflink.table import (\n  expressions as wren,  # Wren\n  udf,\n)",
+        "from pyflink.datastream.connectors import \\\n  FlinkKafkaConsumer",
+        "words.map(str, Types.STRING()).add_sink(string_sink())",
+        "words.map(**settings).add_sink(string_sink())",
+        "words.map(str).add_sink(other_file.sink())",
+        "words.map(str).add_sink(Producer(SimpleStringSchema(), ByteArraySchema()))",
+        "a = words.map(str)\nif b:\n  a = a.map(str, Types.STRING())\na.add_sink(string_sink())",
+        "a = words.map(str)\na, b = split(a)\na.add_sink(string_sink())",
+        "a = words.map(str)\ndef store(a):\n  a.add_sink(string_sink())",
+        "a = words.map(str)\nself.a.add_sink(string_sink())",
+        "Enricher(words.key_by(f)).process(c).add_sink(string_sink())",
+        "metrics.add_sink(lambda a: a)\nConfig.from_source('a', None)",
+        "def load():\n  from pyflink.common import Wren\ntry:\n  load()\nexcept ImportError:\n  pass",
+        "class A(ProcessFunction):\n  def process_element(self, value, ctx, out): pass\nclass B(A): pass",
+        "class A(ProcessFunction):\n  def process_element(self, a, ctx):\n    try:\n      ctx.output(t, a)\n    except AttributeError:\n      yield t, a",
+        "pipeline.process(words).add_sink(string_sink())",
+        "class A(SinkFunction):\n  def __init__(self):\n    super().__init__('a.B')\n  def invoke(self): pass\nwords.add_sink(A())",
+        "class A(OwnSink):\n  def invoke(self): pass\nwords.add_sink(A())",
+        "class A(ProcessFunction):\n  def process_element(self, value, ctx, out=None): pass",
+        "class A(ProcessFunction):\n  @collect\n  def process_element(self, value, ctx, out): pass",
+        "class A:\n  def process_element(self, value, ctx, out):\n    ctx.output(a, b)",
+    ] {
+        assert_eq!(check(code), "", "{code}");
+    }
+}
+
+#[test]
+fn an_import_must_fail_in_all_versions_of_the_project() {
+    const JOB: &str = "from pyflink.datastream import TimeCharacteristic\n";
+    const PINNED: (&str, &str) = ("requirements.txt", "apache-flink == 2.1.0\n");
+
+    expect![[r#"
+        warning MA032: PyFlink 2.1 has no `TimeCharacteristic` in `pyflink.datastream`: the import fails
+          rewrite the job without it, or use a PyFlink that has it (1.12 to 1.20); if you already do, name that version with --flink-version"#]].assert_eq(&check_with(JOB, &[PINNED]));
+    assert!(check_with(JOB, &[("fctl.toml", "flink-version = \"2.1\"\n")]).contains("MA032"));
+    assert_eq!(check_with(JOB, &[]), "");
+    assert_eq!(check_with(JOB, &[("README.md", "We want Flink 2.1.")]), "");
+    assert_eq!(
+        check_with(JOB, &[("a.sh", "docker build -t own-flink:2.1.0 .")]),
+        ""
+    );
+    for other in [
+        ("Dockerfile", "FROM flink:1.20.1"),
+        ("README.md", "Runs on Flink 1.18."),
+        ("a.sh", "pip install 'apache-flink>=1.17'"),
+        ("Makefile", "FLINK_VERSION ?= 1.20.1"),
+        ("main.tf", "runtime = \"FLINK-1_20\""),
+        ("a.sh", "FLINK_VERSION=1.11.2"),
+    ] {
+        assert_eq!(check_with(JOB, &[PINNED, other]), "", "{other:?}");
+    }
+}
+
+#[test]
+fn the_help_knows_the_names_of_java() {
+    expect![[r#"
+        warning MA032: PyFlink 1.12 to 2.3 have no `RichMapFunction` in `pyflink.datastream`: the import fails
+          use `MapFunction` from `pyflink.datastream.functions`, which has `open` and `close`, too
+        warning MA032: PyFlink 1.12 to 2.3 have no `RichSinkFunction` in `pyflink.datastream`: the import fails
+          use a connector, or write each record in the `map` method of a `MapFunction` and pass that to `.map`; a restart can then write records twice
+        warning MA032: PyFlink 1.12 to 2.3 have no `ParallelSourceFunction` in `pyflink.datastream`: the import fails
+          use a connector, and let a separate program write to it; a few records can also come from a `flat_map` behind `env.from_collection([0])`
+        warning MA032: PyFlink 1.12 to 2.3 have no module `pyflink.table.wren`: the import fails
+          delete the import if the job does not use it; otherwise, choose a class from the API reference of PyFlink, which has fewer than that of Java
+        warning MA032: PyFlink 1.12 to 2.3 have no `Duration, WatermarkStrategy` in `pyflink.table`: the import fails
+          write `from pyflink.common import Duration, WatermarkStrategy`"#]].assert_eq(&check("from pyflink.datastream import RichMapFunction, RichSinkFunction, ParallelSourceFunction\nfrom pyflink.table.wren import *\nfrom pyflink.table import Duration, WatermarkStrategy"));
+}
+
+#[test]
+fn a_search_leaves_out_tests_and_foreign_code() {
+    let job = "from pyflink.common import Wren\n";
+    for name in [
+        "tests/a.py",
+        "test_a.py",
+        "a_old.py",
+        "env/site-packages/a.py",
+        "pyflink/java_gateway.py",
+    ] {
+        assert_eq!(check_with("", &[(name, job)]), "", "{name}");
+    }
+}
+
+#[test]
+fn a_report_hides_texts_and_obeys_ignore_comments() {
+    let job = "pass\nlogin('bob', f\"{get(\"h7Kq2\")}\")\nfrom pyflink.common import Wren # h7Kq2\npin(471147, '''h7Kq2\n''')\n";
+    let report = |text: &str| {
+        let directory = repository(&[("orders.py", text)]);
+        fctl(["validate", "orders.py"])
+            .dir(directory.path())
+            .run()
+            .stdout
+    };
+
+    expect![[r#"
+        orders.py (job)
+
+          warning [MA032] PyFlink 1.12 to 2.3 have no `Wren` in `pyflink.common`: the import fails
+           ╭─[orders.py:3:28]
+         2 │ login(******, f******
+         3 │ from pyflink.common import Wren ******
+           ·                            ────
+         4 │ pin(******, ******
+           ╰────
+          help: delete the import if the job does not use it; otherwise, choose a class from the API
+                reference of PyFlink, which has fewer than that of Java
+
+        1 warning in 1 file; fctl explain MA032 tells more
+    "#]]
+    .assert_eq(&report(job));
+    expect![[r#"
+        orders.py (job)
+
+
+        no findings in 1 file
+    "#]]
+    .assert_eq(&report(
+        &job.replace("\nfrom", "\n# fctl: ignore[MA032]\nfrom"),
+    ));
+}
+
+#[test]
+fn a_job_that_ends_anywhere_is_read() {
+    for mistake in &MISTAKES {
+        let [wrong, _] = mistake.jobs();
+        let text = wrong.replace("words", "wörter");
+        let counts = text.char_indices().map(|(end, _)| {
+            fctl::flink::pyflink::find_faults(&text[..end], &fctl::flink::version::ALL).len()
+        });
+        assert!(counts.max() >= Some(1), "{}", mistake.code);
+    }
+}

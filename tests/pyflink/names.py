@@ -1,0 +1,42 @@
+"""Prints src/flink/pyflink/names.tsv. Each argument is a directory with one release of PyFlink, and has the name of that release."""
+
+import importlib
+import multiprocessing
+import sys
+from collections import defaultdict
+from pathlib import Path
+
+PACKAGES = ["common", "datastream", "table"]
+
+
+def importable_names(release):
+    """Imports every module, because PyFlink adds some names only at run time. Each module has the name `*`."""
+    sys.path.insert(0, str(release))
+    files = [file for package in PACKAGES for file in (release / "pyflink" / package).rglob("*.py")]
+    paths = [".".join(file.relative_to(release).with_suffix("").parts).replace(".__init__", "") for file in files]
+    modules = [importlib.import_module(path) for path in paths]
+    return [(module.__name__, name) for module in modules for name in dir(module) + ["*"] if not name.startswith("_")]
+
+
+def main():
+    releases = [Path(argument) for argument in sys.argv[1:]]
+    with multiprocessing.Pool(2, maxtasksperchild=1) as pool:
+        found = pool.map(importable_names, releases, chunksize=1)
+
+    versions = defaultdict(set)
+    for release, names in zip(releases, found):
+        for name in names:
+            versions[name].add(tuple(int(number) for number in release.name.split(".")[:2]))
+
+    rows = defaultdict(list)
+    for (module, name), known in sorted(versions.items()):
+        rows[module, min(known), max(known)].append(name)
+
+    print("# What a job can import from PyFlink. Written by `tests/run pyflink`.")
+    print("# module, first version, last version, names")
+    for (module, first, last), names in sorted(rows.items()):
+        print(module, "%d.%d" % first, "%d.%d" % last, " ".join(names), sep="\t")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,27 @@
+"""The beginning of each job in tests/it/python_jobs.rs."""
+
+import socket
+
+from pyflink.common import WatermarkStrategy
+from pyflink.common.serialization import SimpleStringSchema
+from pyflink.common.typeinfo import Types
+from pyflink.datastream import StreamExecutionEnvironment
+from pyflink.datastream.functions import *
+from pyflink.java_gateway import get_gateway
+from pyflink.version import __version__
+
+server = socket.create_server(("127.0.0.1", 0))
+
+
+def string_sink():
+    """Calls the schema as the sink for Kafka does, and needs no broker."""
+    package = get_gateway().jvm.org.apache.flink.streaming.api.functions.sink
+    if not __version__.startswith("1."):
+        package = package.legacy
+    schema = SimpleStringSchema()
+    return SinkFunction(package.SocketClientSink(*server.getsockname(), schema._j_serialization_schema))
+
+
+env = StreamExecutionEnvironment.get_execution_environment()
+env.set_parallelism(1)
+words = env.from_collection(["wren"], Types.STRING())
