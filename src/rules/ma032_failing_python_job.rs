@@ -18,7 +18,8 @@ Each `.py` file that imports from PyFlink, if you name it or `--recursive` finds
   not checked.
 - It uses a source or a sink that is written in Python. `SourceFunction` and `SinkFunction` only wrap classes of Java.
 - `map`, `flat_map` or `process` has no `output_type`, and its results go to a sink with `SimpleStringSchema`.
-- A function has a parameter for a collector, or calls `ctx.output`. Only Flink's API for Java has those.
+- A function has a parameter for a collector, or calls `ctx.output` or `ctx.collect`. PyFlink uses `yield` instead.
+- A function for `flat_map` or `process` has `return json.dumps(...)`. That emits each character by itself.
 - `from_source` gets `None` as its watermark strategy.
 
 `--flink-version` or `fctl.toml` chooses the version of PyFlink. Otherwise, an import must fail in every version that the
@@ -66,7 +67,7 @@ fn texts(fault: &PythonFault) -> (String, String) {
         PythonFault::FailingImport(import) => return (import_text(import), import_help(import)),
         PythonFault::NoWatermarkStrategy => (
             "`from_source` needs a watermark strategy: with `None`, the job does not start",
-            "write `WatermarkStrategy.no_watermarks()`, and import that class from `pyflink.common`",
+            "write `WatermarkStrategy.no_watermarks()`, and import that class from `pyflink.common`; the call also needs a `source_name`",
         ),
         PythonFault::SourceInPython => (
             "PyFlink cannot run a source that is written in Python: the job does not start",
@@ -78,7 +79,7 @@ fn texts(fault: &PythonFault) -> (String, String) {
         ),
         PythonFault::UntypedStream => (
             "without `output_type`, this operator sends bytes to a sink for strings: the job fails at its first result",
-            "add `output_type=Types.STRING()`, import `Types` from `pyflink.common`, and make sure that the function returns strings",
+            "add `output_type=Types.STRING()`, and import `Types` from `pyflink.common`; a function for `map` must return a string, and one for `flat_map` or `process` must `yield` strings",
         ),
         PythonFault::CollectorParameter => (
             "PyFlink gives this method no collector: the job fails when it calls the method",
@@ -86,13 +87,23 @@ fn texts(fault: &PythonFault) -> (String, String) {
         ),
         PythonFault::OutputOfContext => (
             "the context of PyFlink has no `output`: this call fails, and the side output gets nothing",
-            "write `yield tag, value`; side outputs need PyFlink 1.16 or later",
+            "write `yield tag, value`, `yield` the other results too, and read the tag with `get_side_output`; that needs PyFlink 1.16 or later",
+        ),
+        PythonFault::CollectOfContext => (
+            "the context of PyFlink has no `collect`: this call fails",
+            YIELD_HELP,
+        ),
+        PythonFault::ReturnedString => (
+            "PyFlink takes this string for a sequence of results: each character becomes a record",
+            YIELD_HELP,
         ),
     };
     (message.to_owned(), help.to_owned())
 }
 
 const SOURCE_HELP: &str = "use a connector, and let a separate program write to it; a few records can also come from a `flat_map` behind `env.from_collection([0])`";
+
+const YIELD_HELP: &str = "emit each result of this method with `yield value`, and end the method with a bare `return` where it returned one";
 
 const SINK_HELP: &str = "use a connector, or write each record in the `map` method of a `MapFunction` and pass that to `.map`; a restart can then write records twice";
 

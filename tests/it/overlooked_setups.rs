@@ -285,3 +285,56 @@ fn a_deleted_base_is_reported() {
         assert_eq!(with_base(base), "", "{base}");
     }
 }
+
+#[test]
+fn an_unused_sink_needs_no_directory() {
+    const JOB: &str = "from pyflink.datastream.connectors import kafka\nenv.enable_checkpointing(1)\nsink = FileSink.for_row_format('/output/a')\n# words.sink_to(sink)\n";
+
+    let compose = cluster("flink:1.20.1", "").replace(
+        "    command",
+        "    volumes: ['./output:/output']\n    command",
+    );
+    let is_reported =
+        |job: &str| findings(&[("compose.yaml", &compose), ("a.py", job)]).contains("CP011");
+    assert!(is_reported(&JOB.replace("# ", "")));
+    assert!(!is_reported(JOB));
+}
+
+#[test]
+fn a_local_image_can_be_called_flink() {
+    const JOB: &str = "import org.apache.flink.api.java.DataSet;\nclass A { DataSet a; }\n";
+
+    let compose = cluster("flink", "");
+    let is_reported = |page| {
+        findings(&[
+            ("compose.yaml", &compose),
+            ("A.java", JOB),
+            ("README.md", page),
+        ])
+        .contains("MA024")
+    };
+    assert!(is_reported("docker build -t flink-jobs ."));
+    assert!(!is_reported("docker build -t flink ."));
+}
+
+#[test]
+fn a_job_belongs_to_the_cluster_that_mounts_it() {
+    const JOB: &str =
+        "env.enable_checkpointing(1)\nconfig.set_checkpoint_storage_dir('file:///state')\n";
+
+    let plain = cluster("flink:1.20.1", "");
+    let is_reported = |volumes: &str| {
+        let other = plain.replace(
+            "    command",
+            &format!("    volumes: [{volumes}]\n    command"),
+        );
+        findings(&[
+            ("docker/compose.yaml", &plain),
+            ("compose.yaml", &other),
+            ("jobs/a.py", JOB),
+        ])
+        .contains("CP010")
+    };
+    assert!(is_reported("'./state:/state'"));
+    assert!(!is_reported("'./state:/state', './jobs:/jobs'"));
+}

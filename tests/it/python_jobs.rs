@@ -33,7 +33,17 @@ impl Mistake {
     }
 }
 
-const MISTAKES: [Mistake; 13] = [
+const MISTAKES: [Mistake; 15] = [
+    Mistake {
+        code: "class Copy(ProcessFunction):\n  def process_element(self, value, ctx):\n    <ctx.collect(value)|yield value>\nwords.process(Copy()).print()",
+        error: "no attribute 'collect'",
+        since: "1.12",
+    },
+    Mistake {
+        code: "import json\nclass Copy(ProcessFunction):\n  def process_element(self, value, ctx):\n    <return|yield> json.dumps(value)\nwords.process(Copy()).map(lambda text: text[1]).print()",
+        error: "string index out of range",
+        since: "1.12",
+    },
     Mistake {
         code: "from pyflink.<common|datastream> import CheckpointingMode\nwords.print()",
         error: "ImportError",
@@ -131,20 +141,24 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
     }
     all.dedup();
     expect![[r#"
+        warning MA032: the context of PyFlink has no `collect`: this call fails
+          emit each result of this method with `yield value`, and end the method with a bare `return` where it returned one
+        warning MA032: PyFlink takes this string for a sequence of results: each character becomes a record
+          emit each result of this method with `yield value`, and end the method with a bare `return` where it returned one
         warning MA032: PyFlink 1.12 to 2.3 have no `CheckpointingMode` in `pyflink.common`: the import fails
           write `from pyflink.datastream import CheckpointingMode`
         warning MA032: without `output_type`, this operator sends bytes to a sink for strings: the job fails at its first result
-          add `output_type=Types.STRING()`, import `Types` from `pyflink.common`, and make sure that the function returns strings
+          add `output_type=Types.STRING()`, and import `Types` from `pyflink.common`; a function for `map` must return a string, and one for `flat_map` or `process` must `yield` strings
         warning MA032: PyFlink cannot run a sink that is written in Python: the job does not start
           use a connector, or write each record in the `map` method of a `MapFunction` and pass that to `.map`; a restart can then write records twice
         warning MA032: PyFlink cannot run a source that is written in Python: the job does not start
           use a connector, and let a separate program write to it; a few records can also come from a `flat_map` behind `env.from_collection([0])`
         warning MA032: `from_source` needs a watermark strategy: with `None`, the job does not start
-          write `WatermarkStrategy.no_watermarks()`, and import that class from `pyflink.common`
+          write `WatermarkStrategy.no_watermarks()`, and import that class from `pyflink.common`; the call also needs a `source_name`
         warning MA032: PyFlink gives this method no collector: the job fails when it calls the method
           delete this parameter, and emit each result with `yield value`
         warning MA032: the context of PyFlink has no `output`: this call fails, and the side output gets nothing
-          write `yield tag, value`; side outputs need PyFlink 1.16 or later"#]].assert_eq(&all.join("\n"));
+          write `yield tag, value`, `yield` the other results too, and read the tag with `get_side_output`; that needs PyFlink 1.16 or later"#]].assert_eq(&all.join("\n"));
 }
 
 #[test]
@@ -219,6 +233,7 @@ fn code_that_can_work_has_no_finding() {
         "def load():\n  from pyflink.common import Wren\ntry:\n  load()\nexcept ImportError:\n  pass",
         "class A(ProcessFunction):\n  def process_element(self, value, ctx, out): pass\nclass B(A): pass",
         "class A(ProcessFunction):\n  def process_element(self, a, ctx):\n    try:\n      ctx.output(t, a)\n    except AttributeError:\n      yield t, a",
+        "class A(FlatMapFunction):\n  def flat_map(self, a):\n    def text():\n      return json.dumps(a)\n    return json.dumps(a).split()",
         "pipeline.process(words).add_sink(string_sink())",
         "class A(SinkFunction):\n  def __init__(self):\n    super().__init__('a.B')\n  def invoke(self): pass\nwords.add_sink(A())",
         "class A(OwnSink):\n  def invoke(self): pass\nwords.add_sink(A())",

@@ -360,8 +360,16 @@ pub(super) fn brings_own_flink(job: &Path, project: &ProjectFiles) -> bool {
 
 /// True if the repository can start Flink 1, or has jobs for Flink 2.
 fn has_other_cluster(project: &ProjectFiles) -> bool {
-    /// An image that can have Flink 1, and the fields with which kustomize replaces an image.
-    const IMAGES: [&str; 4] = ["flink:1.", "flink:${", "newName:", "newTag:"];
+    /// An image that can have Flink 1, a build that takes the name of Flink's image, and the fields
+    /// with which kustomize replaces an image.
+    const IMAGES: [&str; 6] = [
+        "build -t flink ",
+        "build -t flink:latest",
+        "flink:1.",
+        "flink:${",
+        "newName:",
+        "newTag:",
+    ];
 
     let is_wanted = |path: &&PathBuf| is_yaml(path) || is_script(path) || is_build_file(path);
     let files: Vec<&PathBuf> = project.files.iter().filter(is_wanted).collect();

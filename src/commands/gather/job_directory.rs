@@ -3,7 +3,10 @@
 use super::containers::{DescribedContainer, read_text, services_of};
 use super::default_directory::only_checkpoint_directory;
 use super::directory_names::is_compose_directory;
+use super::files_around::is_yaml;
 use super::job_code::{JobCode, runs_in_editor};
+use super::missing_jars::{given_paths, is_given};
+use super::project_files::ProjectFiles;
 use super::readers::find_service;
 use super::service_directories::directory_for_root;
 use crate::config::manifest::{FaultKind, contains_any};
@@ -31,6 +34,7 @@ pub(super) fn job_directory_fault(file: &ConfigFile, service: &str) -> Option<Fa
         .or_else(|| directory_of_setting(&job_manager, job_file, bounds))?;
     let is_checked = code.turns_checkpoints_on
         && job_file.starts_with(project_of(&job_manager.path)?)
+        && !is_for_other_cluster(job_file, &job_manager.path, &code, bounds)
         && !has_option_with(&job_manager, path, bounds)
         && !job_manager.may_have_other_volumes(bounds);
     if !is_checked {
@@ -48,6 +52,26 @@ pub(super) fn job_directory_fault(file: &ConfigFile, service: &str) -> Option<Fa
     let path = path.clone();
     let is_known = !own.iter().chain(&other).any(|place| place.contains('$'));
     is_known.then_some(FaultKind::UnsharedJobDirectory { job_file, path })
+}
+
+/// True if another compose file gives the job to its JobManager, and this one does not.
+fn is_for_other_cluster(job: &Path, compose_file: &Path, code: &JobCode, bounds: &Bounds) -> bool {
+    const MOST_FILES: usize = 20;
+
+    let gets_job = |service: &DescribedContainer| is_given(job, &given_paths(service));
+    let directories = code.cluster_directories.iter().take(MOST_FILES);
+    let files = directories.flat_map(|directory| ProjectFiles::directly_in(directory).files);
+    let mut others = files
+        .filter(|path| is_yaml(path))
+        .take(MOST_FILES)
+        .flat_map(|path| services_of(&path, bounds));
+
+    !services_of(compose_file, bounds)
+        .iter()
+        .any(|service| service.image.is_some() && gets_job(service))
+        && others.any(|service| {
+            service.path != compose_file && service.starts_job_manager() && gets_job(&service)
+        })
 }
 
 /// The directory of a job that reads it from a constant or a setting. `None` if the compose file can give it another.

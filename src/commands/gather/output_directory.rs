@@ -9,7 +9,7 @@ use crate::io::Bounds;
 /// A directory with another name can be the input of the job.
 const OUTPUT_WORDS: [&str; 3] = ["output", "result", "sink"];
 
-const FILE_SINKS: [&str; 3] = ["'filesystem'", "FileSink", "writeAsText"];
+const SINK_CALLS: [&str; 4] = ["addSink", "add_sink", "sinkTo", "sink_to"];
 
 /// `jobs` are the name and the text of each job.
 pub(super) fn unwritable_output(
@@ -45,7 +45,10 @@ fn writes_to(code: &str, directory: &str) -> bool {
         .filter_map(|rest| rest.split('"').next())
         .filter(|path| !path.starts_with('/'));
 
-    contains_any(code, &FILE_SINKS)
+    // A job can build a sink and never use it.
+    let has_sink = contains_any(code, &["'filesystem'", "writeAsText"])
+        || code.contains("FileSink") && contains_any(code, &SINK_CALLS);
+    has_sink
         && (code.split(['"', '\'']).any(is_below)
             || relative.any(|path| is_below(&format!("/opt/flink/{path}"))))
 }

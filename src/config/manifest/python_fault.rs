@@ -26,4 +26,8 @@ pub enum PythonFault {
     CollectorParameter,
     /// A method calls `ctx.output`.
     OutputOfContext,
+    /// A method calls `ctx.collect`.
+    CollectOfContext,
+    /// A method returns a string, where PyFlink expects a sequence of results.
+    ReturnedString,
 }

@@ -1,6 +1,6 @@
 //! Finds functions for streams that emit their results as in Java. In PyFlink, they use `yield`.
 
-use super::script::{Script, Statement, has_word, starts_with};
+use super::script::{Script, Statement, has_word, split_brackets, starts_with};
 use crate::config::Span;
 use crate::config::manifest::PythonFault;
 
@@ -69,24 +69,46 @@ fn method_faults<'a>(
         collector.map(|tokens| (tokens[0].place(), PythonFault::CollectorParameter)),
     );
 
-    if let Some([context, ..]) = parameters.get(CONTEXT)
-        && count > CONTEXT
-        && !script.catches(&["AttributeError"])
-    {
-        let is_guarded = |statement: &Statement<'a>| {
-            script
-                .blocks_around(statement)
-                .any(|block| has_word(&block.tokens, &["hasattr"]))
-        };
-        let calls = script.body(method).filter(|statement| {
-            starts_with(&statement.tokens, &[context.text, ".", "output", "("])
-                && !is_guarded(statement)
-        });
-        faults.extend(
-            calls
-                .take(MOST_METHODS)
-                .map(|call| (call.tokens[2].place(), PythonFault::OutputOfContext)),
-        );
-    }
+    let context = parameters
+        .get(CONTEXT)
+        .filter(|_| count > CONTEXT && !script.catches(&["AttributeError"]));
+    let context = context.map_or("", |tokens| tokens[0].text);
+    // In a generator, `return` only ends the method.
+    let is_generator = script
+        .body(method)
+        .any(|statement| has_word(&statement.tokens, &["yield"]));
+
+    let of_body = script.body(method).filter_map(|statement| {
+        let fault = context_fault(statement, context)
+            .or_else(|| returned_string(statement).filter(|_| !is_generator))?;
+        let mut blocks = script
+            .blocks_around(statement)
+            .take_while(|block| !std::ptr::eq(*block, method));
+        blocks
+            .all(|block| !has_word(&block.tokens, &["def", "hasattr"]))
+            .then_some(fault)
+    });
+    faults.extend(of_body.take(MOST_METHODS));
     Some(faults)
+}
+
+fn context_fault(statement: &Statement<'_>, context: &str) -> Option<(Span, PythonFault)> {
+    let method = statement
+        .tokens
+        .get(2)
+        .filter(|method| starts_with(&statement.tokens, &[context, ".", method.text, "("]))?;
+    match method.text {
+        "collect" => Some((method.place(), PythonFault::CollectOfContext)),
+        "output" => Some((method.place(), PythonFault::OutputOfContext)),
+        _ => None,
+    }
+}
+
+fn returned_string(statement: &Statement<'_>) -> Option<(Span, PythonFault)> {
+    let (start, _) = split_brackets(&statement.tokens)?;
+    let is_string = start
+        .iter()
+        .map(|token| token.text)
+        .eq(["return", "json", ".", "dumps"]);
+    is_string.then(|| (start[0].place(), PythonFault::ReturnedString))
 }
