@@ -35,7 +35,7 @@ impl Mistake {
 
 const MISTAKES: [Mistake; 15] = [
     Mistake {
-        code: "class Copy(ProcessFunction):\n  def process_element(self, value, ctx):\n    <ctx.collect(value)|yield value>\nwords.process(Copy()).print()",
+        code: "class Copy(ProcessFunction):\n  def process_element(self, value, ctx):\n    <return ctx.collect(value)|yield value>\nwords.process(Copy()).print()",
         error: "no attribute 'collect'",
         since: "1.12",
     },
@@ -183,6 +183,10 @@ fn pyflink_rejects_each_mistake_and_runs_its_correction() {
         let output = Command::new("timeout")
             .args(["180", "python", "job.py"])
             .env("PATH", &path)
+            // Otherwise, gRPC sometimes crashes when PyFlink 1.12 starts its worker.
+            .env("GRPC_ENABLE_FORK_SUPPORT", "0")
+// The test replaces the configuration with which PyFlink opens these packages.
+.env("JDK_JAVA_OPTIONS", "--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED")
             .env("FLINK_CONF_DIR", directory.path())
             .current_dir(&directory)
             .output()

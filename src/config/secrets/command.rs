@@ -64,8 +64,8 @@ fn text_column(line: &str) -> usize {
     line.len() - line.trim_start_matches([' ', '\t', '#', '-']).len()
 }
 
-/// The place behind `command:`, `JOB_ARGS=` or the `test:` of a health check. Below `name:
-/// JOB_ARGS`, it is that behind `value:`.
+/// The place behind `command:`, `JOB_ARGS=` or the `test:` of a health check. Below
+/// `name: JOB_ARGS`, it is that behind `value:`.
 fn command_start(line: &str, previous_line: &str) -> Option<usize> {
     let is_command = |key: &str| {
         KEY_ENDS

@@ -93,10 +93,10 @@ fn method_faults<'a>(
 }
 
 fn context_fault(statement: &Statement<'_>, context: &str) -> Option<(Span, PythonFault)> {
-    let method = statement
-        .tokens
+    let call = &statement.tokens[usize::from(statement.word(0) == "return")..];
+    let method = call
         .get(2)
-        .filter(|method| starts_with(&statement.tokens, &[context, ".", method.text, "("]))?;
+        .filter(|method| starts_with(call, &[context, ".", method.text, "("]))?;
     match method.text {
         "collect" => Some((method.place(), PythonFault::CollectOfContext)),
         "output" => Some((method.place(), PythonFault::OutputOfContext)),
