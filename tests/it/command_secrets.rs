@@ -81,3 +81,30 @@ job:
             mkdir -p /data; flink run -py a.py -k \
               ******"#]].assert_eq(&shown);
 }
+
+#[test]
+fn a_password_needs_no_flag_and_can_look_like_one() {
+    let commands = [
+        "standalone-job bob h7Kq2",
+        "bin/standalone-job.sh start-foreground -c h7Kq2 bob",
+        "standalone-job -j a.B -s h7Kq2 -j h7Kq2",
+        "standalone-job -k -h7K -k --h7Kq2 -k -Xh7K -k -Dh7K",
+        "standalone-job -kabc -Da.b=c --s3.bucket /a",
+        "mysql -pabc && curl -fsSL /a && login -kh7",
+    ];
+    let lines = commands.map(|command| {
+        let text = format!("services:\n  job:\n    image: flink:1.20.1\n    environment:\n      FLINK_PROPERTIES: |\n        paralelism.default: 2\n    command: {command}\n");
+        let directory = repository(&[("compose.yaml", &text)]);
+        let output = fctl(["validate", "compose.yaml", "-v"]).dir(directory.path()).run().stdout;
+        let line = output.lines().find_map(|line| line.split_once("command: "));
+        line.expect("an excerpt").1.to_owned()
+    });
+    expect![[r#"
+        standalone-job ****** ******
+        bin/standalone-job.sh start-foreground -c ****** ******
+        standalone-job -j a.B -s ****** -j ******
+        standalone-job -k ****** -k ****** -k ****** -k ******
+        standalone-job -k****** -Da.b=c --s3.bucket /a
+        mysql -p****** && curl -fsSL /a && login -k******"#]]
+    .assert_eq(&lines.join("\n"));
+}

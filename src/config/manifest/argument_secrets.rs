@@ -1,6 +1,7 @@
 //! Decides which arguments of a job a report hides. A job can take a password behind any flag.
 
 use super::object::spec_of;
+use crate::config::secrets::is_flag_name;
 use crate::config::source::Span;
 use crate::config::yaml::document::{Part, documents};
 
@@ -31,11 +32,5 @@ fn argument_list(object: Part<'_>) -> Option<Part<'_>> {
 
 /// A number without quotes stays visible, because KY009 reports it.
 fn may_be_secret(argument: Part<'_>) -> bool {
-    let is_flag = |text: &str| {
-        text.starts_with('-')
-            && text
-                .chars()
-                .all(|c| c.is_ascii_alphabetic() || "-._".contains(c))
-    };
-    argument.text().is_some_and(|text| !is_flag(text)) && !argument.is_typed()
+    argument.text().is_some_and(|text| !is_flag_name(text)) && !argument.is_typed()
 }

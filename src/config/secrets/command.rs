@@ -17,7 +17,10 @@ const SHORT_FLAGS: &str = "-R -c -ec -f -lc -m -s -t -z";
 const JOB_WORDS: &str = "--job-classname --pyModule -pym alias run run-application";
 
 /// The arguments of a job end at these words.
-const COMMAND_WORDS: &str = "& && ; > >> | || done exec fi standalone-job start-foreground then";
+const COMMAND_WORDS: &str = "& && ; > >> | || done exec fi then";
+
+/// These programs give their job each argument that they do not know.
+const APPLICATION_PROGRAMS: [&str; 2] = ["standalone-job", "standalone-job.sh"];
 
 /// What YAML and shells write around a word.
 const SIGNS: [char; 7] = ['"', '\'', '[', ']', ',', '\\', '}'];
@@ -102,6 +105,8 @@ struct CommandReader {
     takes_secrets: bool,
     /// True if further flags can be those of a job.
     is_behind_job: bool,
+    /// True if `-j` names the class of the job.
+    expects_class: bool,
 }
 
 impl CommandReader {
@@ -161,13 +166,19 @@ impl CommandReader {
             return None;
         }
         let previous = std::mem::take(&mut self.previous);
+        if word == "start-foreground" {
+            return None;
+        }
+
         let takes_secrets = self.takes_secrets;
         self.takes_secrets |= is_listed(JOB_WORDS, word);
         if word.starts_with('-') {
-            return self.value_in_flag(word);
+            return self.secret_in_flag(word, previous);
         }
 
-        let is_job = word.ends_with(".jar") || word.ends_with(".py");
+        let is_application = APPLICATION_PROGRAMS.iter().any(|name| word.ends_with(name));
+        self.expects_class |= is_application;
+        let is_job = is_application || word.ends_with(".jar") || word.ends_with(".py");
         let is_of_command = is_listed(COMMAND_WORDS, word);
         let is_end = is_of_command || word.ends_with(';');
         self.is_behind_job = !is_end && (is_job || self.is_behind_job);
@@ -178,14 +189,17 @@ impl CommandReader {
         (is_argument && !is_job && !is_of_command && !is_harmless(word)).then_some(0)
     }
 
-    /// Where the secret in `--login=VALUE` or in `-pVALUE` begins.
-    fn value_in_flag(&mut self, word: &str) -> Option<usize> {
+    /// Where the secret in `--login=VALUE` or in `-pVALUE` begins. A password can also begin with a dash.
+    fn secret_in_flag(&mut self, word: &str, previous: PreviousWord) -> Option<usize> {
         let name = word.split('=').next().unwrap_or(word);
-        let is_known = is_listed(KNOWN_FLAGS, name)
+        let names_class = name == "--job-classname" || name == "-j" && self.expects_class;
+        let is_known = names_class
+            || is_listed(KNOWN_FLAGS, name)
             || is_listed(SHORT_FLAGS, name) && !self.is_behind_job
-            || word.starts_with("-D")
-            || word.starts_with("-X");
-        self.is_behind_job |= name == "--job-classname";
+            || is_for_jvm(word);
+
+        self.is_behind_job |= names_class;
+        self.expects_class &= !names_class;
         if name == word {
             self.previous = if is_known {
                 PreviousWord::KnownFlag
@@ -194,17 +208,42 @@ impl CommandReader {
             };
         }
 
-        // A long name with one dash looks the same, but showing a password costs more.
-        let has_attached_value = !name.starts_with("--") && name.len() > "-fsSL".len();
         if is_known {
             None
-        } else if has_attached_value {
-            word.char_indices().nth(2).map(|(start, _)| start)
-        } else {
+        } else if is_flag_name(name) && !self.may_have_attached_value(name) {
             Some(name.len() + 1)
                 .filter(|start| word.get(*start..).is_some_and(|value| !is_harmless(value)))
+        } else if previous == PreviousWord::UnknownFlag {
+            Some(0)
+        } else {
+            word.char_indices().nth(2).map(|(start, _)| start)
         }
     }
+
+    /// A long name with one dash looks the same, but showing a password costs more.
+    fn may_have_attached_value(&self, name: &str) -> bool {
+        let longest = if self.is_behind_job || name.starts_with("-p") {
+            "-p"
+        } else {
+            "-fsSL"
+        };
+        !name.starts_with("--") && name.len() > longest.len()
+    }
+}
+
+/// True for `--input-topic` and `--s3.bucket`. With other digits or signs, a word can be a password.
+pub fn is_flag_name(word: &str) -> bool {
+    let is_plain = |c: char| c.is_ascii_alphabetic() || "-._".contains(c);
+    word.starts_with('-') && word.replace("s3", "").chars().all(is_plain)
+}
+
+/// True for `-Dkey=value` and `-Xmx1g`.
+fn is_for_jvm(word: &str) -> bool {
+    word == "-D"
+        || word.starts_with("-D") && word.contains(['.', ':', '='])
+        || ["-XX:", "-Xlog", "-Xms", "-Xmx", "-Xss"]
+            .iter()
+            .any(|start| word.starts_with(start))
 }
 
 fn is_listed(list: &str, word: &str) -> bool {
