@@ -24,11 +24,11 @@ Each `.py` file that imports from PyFlink, if you name it or `--recursive` finds
 
 `--flink-version` or `fctl.toml` chooses the version of PyFlink. Otherwise, an import must fail in every version that the
 project's images, requirements, scripts and pages name. If they leave it open, it must fail in all versions. With a version that
-fctl does not know, imports are not checked.
+fctl does not know, imports are not checked, and the last line says so.
 
 fctl does not run the file, follows no value into another file, and does not check whether anything submits the job. It reads the
-first 5,000 statements, 200 imported names, 50 sources and sinks, and 50 methods. A search leaves out tests, old copies, installed
-packages and files above 512 KiB.
+first 5,000 statements, 1,000 words and signs of each, 200 imported names, 50 sources and sinks, and 50 methods. The last line
+names a file that has more. A search leaves out tests, old copies, installed packages and files above 512 KiB.
 
 ## Why it matters
 The cluster starts, but the job fails: when it is submitted, or at its first record. A change of the Flink version can cause this
@@ -132,7 +132,7 @@ fn import_text(import: &FailingImport) -> String {
 fn import_help(import: &FailingImport) -> String {
     let name = &import.name;
     if let Some(module) = import.other_module {
-        return format!("write `from {module} import {name}`");
+        return format!("write `from {module} import {}`", import.name_with_alias);
     }
     if let Some(available) = &import.available {
         return format!(

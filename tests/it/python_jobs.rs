@@ -33,7 +33,7 @@ impl Mistake {
     }
 }
 
-const MISTAKES: [Mistake; 15] = [
+const MISTAKES: [Mistake; 16] = [
     Mistake {
         code: "class Copy(ProcessFunction):\n  def process_element(self, value, ctx):\n    <return ctx.collect(value)|yield value>\nwords.process(Copy()).print()",
         error: "no attribute 'collect'",
@@ -67,6 +67,11 @@ const MISTAKES: [Mistake; 15] = [
     Mistake {
         code: "class Store(<Sink|Map>Function):\n  def __init__(self):\n    pass\n  def <invoke|map>(self, value):\n    pass\nwords.<add_sink|map>(Store())",
         error: "_j_function",
+        since: "1.12",
+    },
+    Mistake {
+        code: "words.map(str).<add_sink|map>(lambda word: word)",
+        error: "get_java_function",
         since: "1.12",
     },
     Mistake {
@@ -185,8 +190,8 @@ fn pyflink_rejects_each_mistake_and_runs_its_correction() {
             .env("PATH", &path)
             // Otherwise, gRPC sometimes crashes when PyFlink 1.12 starts its worker.
             .env("GRPC_ENABLE_FORK_SUPPORT", "0")
-// The test replaces the configuration with which PyFlink opens these packages.
-.env("JDK_JAVA_OPTIONS", "--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED")
+            // The test replaces the configuration with which PyFlink opens these packages.
+            .env("JDK_JAVA_OPTIONS", "--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED")
             .env("FLINK_CONF_DIR", directory.path())
             .current_dir(&directory)
             .output()
@@ -288,7 +293,7 @@ fn the_help_knows_the_names_of_java() {
         warning MA032: PyFlink 1.12 to 2.3 have no module `pyflink.table.wren`: the import fails
           delete the import if the job does not use it; otherwise, choose a class from the API reference of PyFlink, which has fewer than that of Java
         warning MA032: PyFlink 1.12 to 2.3 have no `Duration, WatermarkStrategy` in `pyflink.table`: the import fails
-          write `from pyflink.common import Duration, WatermarkStrategy`"#]].assert_eq(&check("from pyflink.datastream import RichMapFunction, RichSinkFunction, ParallelSourceFunction\nfrom pyflink.table.wren import *\nfrom pyflink.table import Duration, WatermarkStrategy"));
+          write `from pyflink.common import Duration as Span, WatermarkStrategy`"#]].assert_eq(&check("from pyflink.datastream import RichMapFunction, RichSinkFunction, ParallelSourceFunction\nfrom pyflink.table.wren import *\nfrom pyflink.table import Duration as Span, WatermarkStrategy"));
 }
 
 #[test]
@@ -335,7 +340,6 @@ fn a_report_hides_texts_and_obeys_ignore_comments() {
     expect![[r#"
         orders.py (job)
 
-
         no findings in 1 file
     "#]]
     .assert_eq(&report(
@@ -349,8 +353,38 @@ fn a_job_that_ends_anywhere_is_read() {
         let [wrong, _] = mistake.jobs();
         let text = wrong.replace("words", "wörter");
         let counts = text.char_indices().map(|(end, _)| {
-            fctl::flink::pyflink::find_faults(&text[..end], &fctl::flink::version::ALL).len()
+            fctl::flink::pyflink::check_script(&text[..end], &fctl::flink::version::ALL)
+                .faults
+                .len()
         });
         assert!(counts.max() >= Some(1), "{}", mistake.code);
+    }
+}
+
+#[test]
+fn the_last_line_names_what_was_not_checked() {
+    let last_line = |code: &str, arguments: &str| {
+        let directory = repository(&[("a.py", &format!("{START}{code}"))]);
+        let output = fctl(arguments.split(' '))
+            .dir(directory.path())
+            .run()
+            .stdout;
+        output.lines().last().expect("a line").to_owned()
+    };
+
+    expect!["no findings in 1 file, left out: a.py (imports not checked: fctl does not know this version of PyFlink)"].assert_eq(&last_line("", "validate a.py --flink-version 2.4"));
+    expect!["no Flink configuration found, left out: ./a.py (imports not checked: fctl does not know this version of PyFlink)"].assert_eq(&last_line("", "validate -r . --flink-version 2.4"));
+    for (code, count) in [
+        ("pass\n", 5_001),
+        ("1,", 501),
+        ("from pyflink.common import Row, Types\n", 101),
+        ("a.sink_to(b)\n", 51),
+        ("def flat_map(): pass\n", 51),
+    ] {
+        assert_eq!(last_line(code, "validate a.py"), "no findings in 1 file");
+        assert!(
+            last_line(&code.repeat(count), "validate a.py").contains("checked only in part"),
+            "{code}"
+        );
     }
 }

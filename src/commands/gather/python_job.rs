@@ -10,7 +10,7 @@ use super::pyflink_versions::project_versions;
 use crate::cli::shared::TargetArgs;
 use crate::config::manifest::{ContainerFault, FaultKind, Manifest, file_name, merge_same};
 use crate::config::{Source, decode};
-use crate::flink::pyflink::{find_faults, possible_secrets};
+use crate::flink::pyflink::{check_script, possible_secrets};
 use crate::flink::version::{ALL, Version};
 use crate::io::ConfigFile;
 use std::path::Path;
@@ -48,22 +48,35 @@ pub(super) fn load(text: &FileText<'_>, args: &TargetArgs, options: LoadOptions)
         None if content.contains("# /// script") => ALL.to_vec(),
         None => scope.map_or_else(|| ALL.to_vec(), |scope| versions_in(&scope)),
     };
-    let faults = find_faults(&content, &versions)
+    let checked = check_script(&content, &versions);
+    let faults = checked
+        .faults
         .into_iter()
         .map(|(place, fault)| ContainerFault::new(FaultKind::Python(fault), place));
     let faults = merge_same(faults.collect());
     if file.by_walk && faults.is_empty() {
-        return Vec::new();
+        return Vec::from_iter(
+            checked
+                .gap
+                .map(|gap| Err(embedded::not_judged(&text.name, gap.to_owned()))),
+        );
     }
 
     let manifest = Manifest::of_python_job(faults, possible_secrets(&content));
-    embedded::assess(
+    let mut configs = embedded::assess(
         &Source::new(text.name.as_str(), content),
         manifest,
         file,
         args,
         options,
-    )
+    );
+    if let (Some(gap), [Ok(loaded)]) = (checked.gap, &mut configs[..]) {
+        loaded
+            .target
+            .unread
+            .push((text.name.clone(), gap.to_owned()));
+    }
+    configs
 }
 
 fn versions_in(scope: &ProjectScope) -> Vec<Version> {

@@ -6,6 +6,8 @@ pub struct FailingImport {
     pub module: String,
     /// One name, or several with commas between them.
     pub name: String,
+    /// The same with each `as ALIAS`.
+    pub name_with_alias: String,
     /// The newest version of PyFlink that the job can get.
     pub version: String,
     /// The versions in which the import works, such as `1.12 to 1.20`.

@@ -58,8 +58,8 @@ pub(super) fn failing_calls(script: &Script<'_>) -> Vec<(Span, PythonFault)> {
         })
     });
 
-    calls
-        .take(MOST_CALLS)
+    script
+        .at_most(MOST_CALLS, calls)
         .filter(|call| script.definition("def", call.method.text).is_none())
         .filter_map(|call| call_fault(script, &call))
         .collect()

@@ -19,14 +19,14 @@ pub(super) fn failing_imports(
         .statements
         .iter()
         .filter(|statement| starts_with(&statement.tokens, &["from", "pyflink"]));
-    let names = imports
-        .take(MOST_NAMES)
+    let names = script
+        .at_most(MOST_NAMES, imports)
         .filter(|statement| !is_guarded(script, statement))
         .flat_map(imported_names);
-    let mut faults: Vec<_> = names
-        .take(MOST_NAMES)
-        .filter_map(|(module, name)| {
-            Some((name.place(), import_fault(module, name.text, versions)?))
+    let mut faults: Vec<_> = script
+        .at_most(MOST_NAMES, names)
+        .filter_map(|(module, item)| {
+            Some((item.first()?.place(), import_fault(module, item, versions)?))
         })
         .collect();
 
@@ -39,6 +39,7 @@ pub(super) fn failing_imports(
             && first.other_module == next.other_module;
         if is_same && first.name != next.name {
             first.name = format!("{}, {}", first.name, next.name);
+            first.name_with_alias = format!("{}, {}", first.name_with_alias, next.name_with_alias);
         }
         is_same
     });
@@ -59,10 +60,10 @@ fn is_guarded<'a>(script: &Script<'a>, import: &Statement<'a>) -> bool {
         })
 }
 
-/// Each name of `from MODULE import ...`, with the module.
+/// Each `NAME` or `NAME as ALIAS` of `from MODULE import ...`, with the module.
 fn imported_names<'a>(
-    statement: &Statement<'a>,
-) -> impl Iterator<Item = (String, PythonToken<'a>)> {
+    statement: &'a Statement<'a>,
+) -> impl Iterator<Item = (String, &'a [PythonToken<'a>])> {
     let mut parts = statement.tokens[1..].split(|token| ["import", ";"].contains(&token.text));
     let module: String = parts
         .next()
@@ -75,18 +76,27 @@ fn imported_names<'a>(
         .next()
         .unwrap_or_default()
         .split(|token| ["(", ",", ")"].contains(&token.text));
-    items.filter_map(move |item| Some((module.clone(), *item.first()?)))
+    items
+        .filter(|item| !item.is_empty())
+        .map(move |item| (module.clone(), item))
 }
 
-fn import_fault(module: String, name: &str, versions: &[Version]) -> Option<FailingImport> {
-    // The message repeats both, so they must not be texts in quotes.
+fn import_fault(
+    module: String,
+    item: &[PythonToken<'_>],
+    versions: &[Version],
+) -> Option<FailingImport> {
+    let words: Vec<&str> = item.iter().take(3).map(|token| token.text).collect();
+    let name = *words.first()?;
+
+    // The finding repeats these words, so they must not be texts in quotes.
     let is_name = |text: &str| {
         text.len() < 100
             && text
                 .chars()
                 .all(|c| c.is_ascii_alphanumeric() || "._*".contains(c))
     };
-    if !is_covered(&module, name) || !is_name(&module) || !is_name(name) {
+    if !is_covered(&module, name) || !is_name(&module) || !words.iter().all(|word| is_name(word)) {
         return None;
     }
 
@@ -98,6 +108,7 @@ fn import_fault(module: String, name: &str, versions: &[Version]) -> Option<Fail
     (!works).then(|| FailingImport {
         other_module: module_with(name, newest),
         name: name.to_owned(),
+        name_with_alias: words.join(" "),
         version: newest.to_string(),
         module,
         available: available.map(|range| match range.into_inner() {

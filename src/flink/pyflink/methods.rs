@@ -27,18 +27,21 @@ pub(super) fn failing_methods(script: &Script<'_>) -> Vec<(Span, PythonFault)> {
                 .iter()
                 .any(|(_, name, _)| *name == statement.word(1))
     });
-    methods
-        .take(MOST_METHODS)
-        .filter_map(|method| method_faults(script, method))
+    script
+        .at_most(MOST_METHODS, methods)
+        .filter_map(|method| {
+            Some(method_faults(
+                script,
+                method,
+                argument_count(script, method)?,
+            ))
+        })
         .flatten()
         .collect()
 }
 
-/// `None` if PyFlink does not call the method.
-fn method_faults<'a>(
-    script: &Script<'a>,
-    method: &Statement<'a>,
-) -> Option<Vec<(Span, PythonFault)>> {
+/// With how many arguments PyFlink calls a method, including `self`. `None` if it may not call it.
+fn argument_count<'a>(script: &Script<'a>, method: &Statement<'a>) -> Option<usize> {
     let (base_end, _, count) = METHODS
         .into_iter()
         .find(|(_, name, _)| *name == method.word(1))?;
@@ -49,47 +52,57 @@ fn method_faults<'a>(
     let [[base, ..]] = class.parameters()[..] else {
         return None;
     };
+    let is_of_pyflink = base.text.ends_with(base_end) && script.imports(base.text);
+
+    // A decorator or a subclass can give a method other arguments.
     let has_subclass = script
         .statements_with(class.word(1))
         .any(|other| other.word(0) == "class" && other.word(1) != class.word(1));
-    // A decorator or a subclass can give a method other arguments.
-    if !base.text.ends_with(base_end)
-        || !script.imports(base.text)
-        || script.is_decorated(method)
-        || has_subclass
-    {
-        return None;
-    }
+    (is_of_pyflink && !script.is_decorated(method) && !has_subclass).then_some(count)
+}
 
+fn method_faults<'a>(
+    script: &Script<'a>,
+    method: &Statement<'a>,
+    argument_count: usize,
+) -> Vec<(Span, PythonFault)> {
     let parameters = method.parameters();
-    let collector = parameters
-        .get(count)
-        .filter(|tokens| !has_word(tokens, &["=", "*", "/"]));
-    let mut faults = Vec::from_iter(
-        collector.map(|tokens| (tokens[0].place(), PythonFault::CollectorParameter)),
-    );
-
     let context = parameters
         .get(CONTEXT)
-        .filter(|_| count > CONTEXT && !script.catches(&["AttributeError"]));
-    let context = context.map_or("", |tokens| tokens[0].text);
+        .filter(|_| argument_count > CONTEXT && !script.catches(&["AttributeError"]));
+    let mut faults = body_faults(script, method, context.map_or("", |tokens| tokens[0].text));
+
+    if let Some(collector) = parameters.get(argument_count)
+        && !has_word(collector, &["=", "*", "/"])
+    {
+        faults.push((collector[0].place(), PythonFault::CollectorParameter));
+    }
+    faults
+}
+
+/// `context` is the name of the parameter with the context, or empty.
+fn body_faults<'a>(
+    script: &Script<'a>,
+    method: &Statement<'a>,
+    context: &str,
+) -> Vec<(Span, PythonFault)> {
     // In a generator, `return` only ends the method.
     let is_generator = script
         .body(method)
         .any(|statement| has_word(&statement.tokens, &["yield"]));
-
-    let of_body = script.body(method).filter_map(|statement| {
-        let fault = context_fault(statement, context)
-            .or_else(|| returned_string(statement).filter(|_| !is_generator))?;
-        let mut blocks = script
+    let is_nested_or_guarded = |statement| {
+        script
             .blocks_around(statement)
-            .take_while(|block| !std::ptr::eq(*block, method));
-        blocks
-            .all(|block| !has_word(&block.tokens, &["def", "hasattr"]))
-            .then_some(fault)
+            .take_while(|block| !std::ptr::eq(*block, method))
+            .any(|block| has_word(&block.tokens, &["def", "hasattr"]))
+    };
+
+    let faults = script.body(method).filter_map(|statement| {
+        context_fault(statement, context)
+            .or_else(|| returned_string(statement).filter(|_| !is_generator))
+            .filter(|_| !is_nested_or_guarded(statement))
     });
-    faults.extend(of_body.take(MOST_METHODS));
-    Some(faults)
+    script.at_most(MOST_METHODS, faults).collect()
 }
 
 fn context_fault(statement: &Statement<'_>, context: &str) -> Option<(Span, PythonFault)> {

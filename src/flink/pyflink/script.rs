@@ -1,6 +1,7 @@
 //! The statements of a Python file, and the blocks that they are in.
 
 use super::tokens::{PythonToken, tokens};
+use std::cell::Cell;
 use std::collections::{BTreeSet, HashMap};
 
 /// Later statements are not read.
@@ -64,6 +65,8 @@ pub(super) struct Script<'a> {
     pub(super) statements: Vec<Statement<'a>>,
     /// For each token, the statements that have it.
     indices: HashMap<&'a str, BTreeSet<usize>>,
+    /// True if a limit has kept a part of the file from being checked.
+    pub(super) is_cut: Cell<bool>,
 }
 
 impl<'a> Script<'a> {
@@ -71,6 +74,7 @@ impl<'a> Script<'a> {
         let mut script = Self {
             statements: Vec::new(),
             indices: HashMap::new(),
+            is_cut: Cell::new(false),
         };
         let (mut current, mut depth, mut line_start) = (Vec::new(), 0, 0);
 
@@ -89,9 +93,15 @@ impl<'a> Script<'a> {
 
     fn add(&mut self, mut tokens: Vec<PythonToken<'a>>, line_start: usize) {
         let index = self.statements.len();
-        let Some(first) = tokens.first().filter(|_| index < MOST_STATEMENTS) else {
+        let Some(first) = tokens.first() else {
             return;
         };
+        if index == MOST_STATEMENTS || tokens.len() > MOST_TOKENS {
+            self.is_cut.set(true);
+        }
+        if index == MOST_STATEMENTS {
+            return;
+        }
 
         let column = first.start - line_start;
         let parent = self
@@ -108,6 +118,19 @@ impl<'a> Script<'a> {
             column,
             parent,
         });
+    }
+
+    /// The first items. Sets `is_cut` if there are more.
+    pub(super) fn at_most<T>(
+        &self,
+        limit: usize,
+        mut items: impl Iterator<Item = T>,
+    ) -> std::vec::IntoIter<T> {
+        let first: Vec<T> = items.by_ref().take(limit).collect();
+        if items.next().is_some() {
+            self.is_cut.set(true);
+        }
+        first.into_iter()
     }
 
     /// The statements that begin the blocks around a statement, the innermost first.
