@@ -45,7 +45,8 @@ impl IgnoreComments {
         for line in line_spans(text) {
             let line_text = &text[line.start..line.end];
             let trimmed = line_text.trim_start();
-            let has_content = !trimmed.is_empty() && !trimmed.starts_with('#');
+            let is_comment = trimmed.starts_with('#') || trimmed.starts_with(SQL_MARK);
+            let has_content = !trimmed.is_empty() && !is_comment;
 
             if let Some(parsed) = parse(line_text) {
                 let comment = IgnoreComment {
@@ -123,6 +124,9 @@ const LONG_INSTRUCTIONS: [&str; 4] = ["ADD ", "COPY ", "ENV ", "RUN "];
 
 const MARK: &str = "fctl:";
 
+/// The same in a comment of SQL.
+const SQL_MARK: &str = "-- fctl:";
+
 /// A comment as it stands in its line.
 #[derive(Debug, PartialEq, Eq)]
 struct ParsedComment<'a> {
@@ -141,7 +145,11 @@ fn parse(line: &str) -> Option<ParsedComment<'_>> {
     let hashes = line.match_indices('#').map(|(at, _)| at);
     let (start, order) = hashes
         .filter_map(|at| Some((at, line[at + 1..].trim_start().strip_prefix(MARK)?)))
-        .next()?;
+        .next()
+        .or_else(|| {
+            line.split_once(SQL_MARK)
+                .map(|(before, order)| (before.len(), order))
+        })?;
 
     let after_ignore = order.trim_start().strip_prefix("ignore")?;
     let after_file = after_ignore.strip_prefix("-file");

@@ -32,7 +32,7 @@ use crate::config::manifest::argument_secrets;
 use crate::config::secrets::{self, Masked};
 use crate::config::{Config, Source, Span};
 use crate::error::Error;
-use crate::flink::pyflink;
+use crate::flink::job_file::JobLanguage;
 use crate::visible;
 use services::Services;
 use std::borrow::Cow;
@@ -140,8 +140,8 @@ impl File {
         self.shown.get_or_init(|| {
             let text = &self.source.text;
             // The search for secrets in YAML would take Python's `pass` for a key.
-            if pyflink::is_job(&self.source.name, text.as_bytes()) {
-                return Masked::line_by_line(text, &pyflink::possible_secrets(text));
+            if let Some(language) = JobLanguage::of_job(&self.source.name, text.as_bytes()) {
+                return Masked::line_by_line(text, &language.possible_secrets(text));
             }
 
             let known = [

@@ -37,6 +37,8 @@ Compose files that start Flink:
   the build succeeds: pip then installs version 1.0 of another project.
 - A Dockerfile installs `apache-flink==VERSION` for a Python that this version does not support. apt brings Python 3.10 into the
   images of Flink 1.16 to 2.1, and 3.12 into later ones. This is a warning, because pip can try to compile the package.
+- In an image of Flink 1.16 or later, one call of pip has `apache-flink==VERSION` and a version of numpy, pandas, pyarrow,
+  protobuf or fastavro that is too new for it. This is a warning.
 - The tag of Flink's image names a version of Java or Scala that the Flink version does not have, such as `1.17-java17`,
   or a patch release that does not exist, such as `1.18.3`.
 
@@ -91,6 +93,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             | Refusal::Image(
                 ImageFault::OtherPyflink
                 | ImageFault::UnsupportedPython { .. }
+                | ImageFault::ConflictingPackages { .. }
                 | ImageFault::UnexplainedCopy { .. },
             ) => Severity::Warning,
             _ => Severity::Error,

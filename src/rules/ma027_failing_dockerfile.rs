@@ -167,6 +167,10 @@ pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (Stri
             format!("the Dockerfile installs a version of `pyflink` that PyPI does not have: {program} cannot build the image"),
             PYFLINK_HELP.to_owned(),
         ),
+        ImageFault::ConflictingPackages { limits } => (
+            format!("the Dockerfile asks pip for a package that is too new for its `apache-flink`: {program} cannot build the image"),
+            format!("require `{}` instead; a shell needs quotes around a `<`", limits.join("`, `")),
+        ),
         ImageFault::OtherPyflink => (
             "the Dockerfile installs `pyflink`, which is another project on PyPI: Python does not get PyFlink".to_owned(),
             PYFLINK_HELP.to_owned(),

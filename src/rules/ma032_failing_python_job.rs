@@ -21,13 +21,14 @@ Each `.py` file that imports from PyFlink, if you name it or `--recursive` finds
 - A function has a parameter for a collector, or calls `ctx.output` or `ctx.collect`. PyFlink uses `yield` instead.
 - A function for `flat_map` or `process` has `return json.dumps(...)`. That emits each character by itself.
 - `from_source` gets `None` as its watermark strategy.
+- A window gets a `Duration`, or a watermark strategy gets a `Time`.
 
 `--flink-version` or `fctl.toml` chooses the version of PyFlink. Otherwise, an import must fail in every version that the
-project's images, requirements, scripts and pages name. If they leave it open, it must fail in all versions. With a version that
+project's images, requirements, POMs, scripts and pages name. If they leave it open, it must fail in all versions. With a version that
 fctl does not know, imports are not checked, and the last line says so.
 
 fctl does not run the file, follows no value into another file, and does not check whether anything submits the job. It reads the
-first 5,000 statements, 1,000 words and signs of each, 200 imported names, 50 sources and sinks, and 50 methods. The last line
+first 5,000 statements, 1,000 words and signs of each, 200 imported names, 50 calls of each kind, and 50 methods. The last line
 names a file that has more. A search leaves out tests, old copies, installed packages and files above 512 KiB.
 
 ## Why it matters
@@ -68,6 +69,14 @@ fn texts(fault: &PythonFault) -> (String, String) {
         PythonFault::NoWatermarkStrategy => (
             "`from_source` needs a watermark strategy: with `None`, the job does not start",
             "write `WatermarkStrategy.no_watermarks()`, and import that class from `pyflink.common`; the call also needs a `source_name`",
+        ),
+        PythonFault::DurationForWindow => (
+            "a window of PyFlink takes a `Time`: with a `Duration`, the job does not start",
+            "write `Time.seconds(n)`, `Time.minutes(n)` or the like for each argument, and import `Time` from `pyflink.common`",
+        ),
+        PythonFault::TimeForWatermark => (
+            "a watermark strategy takes a `Duration`: with a `Time`, the job does not start",
+            "write `Duration.of_seconds(n)`, `Duration.of_millis(n)` or the like, and import `Duration` from `pyflink.common`",
         ),
         PythonFault::SourceInPython => (
             "PyFlink cannot run a source that is written in Python: the job does not start",

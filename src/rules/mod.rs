@@ -163,6 +163,7 @@ mod ma029_too_few_slots;
 mod ma030_restricted_container;
 mod ma031_unpullable_image;
 mod ma032_failing_python_job;
+mod ma033_invalid_sql;
 mod merged_findings;
 mod misread;
 pub mod mitigations;

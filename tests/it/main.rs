@@ -108,6 +108,7 @@ mod services;
 mod show;
 mod sizes;
 mod spread_manifests;
+mod sql_jobs;
 mod start_directories;
 mod start_script;
 mod started_commands;

@@ -33,7 +33,27 @@ impl Mistake {
     }
 }
 
-const MISTAKES: [Mistake; 16] = [
+const MISTAKES: [Mistake; 20] = [
+    Mistake {
+        code: "from pyflink.common import Duration, Time\nWatermarkStrategy.for_bounded_out_of_orderness(<Time.|Duration.of_>seconds(1))\nwords.print()",
+        error: "_j_duration",
+        since: "1.16",
+    },
+    Mistake {
+        code: "from pyflink.common import Duration, Time\nWatermarkStrategy.no_watermarks().with_idleness(<Time.|Duration.of_>seconds(1))\nwords.print()",
+        error: "_j_duration",
+        since: "1.16",
+    },
+    Mistake {
+        code: "from pyflink.common import Duration, Time\nfrom pyflink.datastream.window import *\nTumblingEventTimeWindows.of(<Duration.of_|Time.>seconds(1))\nwords.print()",
+        error: "to_milliseconds",
+        since: "1.16",
+    },
+    Mistake {
+        code: "from pyflink.common import Duration, Time\nfrom pyflink.datastream.window import *\nEventTimeSessionWindows.with_gap(<Duration.of_|Time.>seconds(1))\nwords.print()",
+        error: "to_milliseconds",
+        since: "1.16",
+    },
     Mistake {
         code: "class Copy(ProcessFunction):\n  def process_element(self, value, ctx):\n    <return ctx.collect(value)|yield value>\nwords.process(Copy()).print()",
         error: "no attribute 'collect'",
@@ -146,6 +166,10 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
     }
     all.dedup();
     expect![[r#"
+        warning MA032: a watermark strategy takes a `Duration`: with a `Time`, the job does not start
+          write `Duration.of_seconds(n)`, `Duration.of_millis(n)` or the like, and import `Duration` from `pyflink.common`
+        warning MA032: a window of PyFlink takes a `Time`: with a `Duration`, the job does not start
+          write `Time.seconds(n)`, `Time.minutes(n)` or the like for each argument, and import `Time` from `pyflink.common`
         warning MA032: the context of PyFlink has no `collect`: this call fails
           emit each result of this method with `yield value`, and end the method with a bare `return` where it returned one
         warning MA032: PyFlink takes this string for a sequence of results: each character becomes a record
@@ -353,7 +377,8 @@ fn a_job_that_ends_anywhere_is_read() {
         let [wrong, _] = mistake.jobs();
         let text = wrong.replace("words", "wörter");
         let counts = text.char_indices().map(|(end, _)| {
-            fctl::flink::pyflink::check_script(&text[..end], &fctl::flink::version::ALL)
+            fctl::flink::job_file::JobLanguage::Python
+                .check(&text[..end], &fctl::flink::version::ALL)
                 .faults
                 .len()
         });
@@ -372,8 +397,8 @@ fn the_last_line_names_what_was_not_checked() {
         output.lines().last().expect("a line").to_owned()
     };
 
-    expect!["no findings in 1 file, left out: a.py (imports not checked: fctl does not know this version of PyFlink)"].assert_eq(&last_line("", "validate a.py --flink-version 2.4"));
-    expect!["no Flink configuration found, left out: ./a.py (imports not checked: fctl does not know this version of PyFlink)"].assert_eq(&last_line("", "validate -r . --flink-version 2.4"));
+    expect!["no findings in 1 file, left out: a.py (imports and SQL not checked: fctl does not know its Flink version)"].assert_eq(&last_line("", "validate a.py --flink-version 2.4"));
+    expect!["no Flink configuration found, left out: ./a.py (imports and SQL not checked: fctl does not know its Flink version)"].assert_eq(&last_line("", "validate -r . --flink-version 2.4"));
     for (code, count) in [
         ("pass\n", 5_001),
         ("1,", 501),
@@ -386,5 +411,37 @@ fn the_last_line_names_what_was_not_checked() {
             last_line(&code.repeat(count), "validate a.py").contains("checked only in part"),
             "{code}"
         );
+    }
+}
+
+#[test]
+fn one_call_of_pip_refuses_packages_that_are_too_new() {
+    let check = |commands: &str, requirements: &str| {
+        let dockerfile = format!(
+            "FROM flink:1.20.1\nRUN apt-get update && apt-get install -y python3-pip\nCOPY a.txt .\nRUN {commands}\n"
+        );
+        let compose = crate::exact_findings::cluster("flink:1.20.1", "")
+            .replace("image: flink:1.20.1", "build: .");
+        findings(&[
+            ("compose.yaml", &compose),
+            ("Dockerfile", &dockerfile),
+            ("a.txt", requirements),
+        ])
+    };
+
+    let conflict = "apache-flink==1.20.1\r\nNumPy == 1.26.4 # fast\r\npyarrow>=12,<13\r\n";
+    expect![[r#"
+        warning MA020: the Dockerfile asks pip for a package that is too new for its `apache-flink`: Docker Compose cannot build the image
+          require `numpy<1.25`, `pyarrow<12` instead; a shell needs quotes around a `<`"#]].assert_eq(&check("pip install -r a.txt", conflict));
+    assert!(check("pip install apache-flink==1.17.1 pandas==2.*", "").contains("`pandas<1.4`"));
+    for commands in [
+        "pip install --no-deps -r a.txt",
+        "pip install -r a.txt || true",
+        "pip install apache-flink==1.20.1 && pip install numpy==1.26.4",
+        "pip install apache-flink==1.20.1 'numpy<1.25' pyarrow==11.0.0",
+        "pip install apache-flink==1.17.2 pandas==2.0.3",
+        "pip install apache-flink numpy==1.26.4",
+    ] {
+        assert_eq!(check(commands, conflict), "", "{commands}");
     }
 }

@@ -45,6 +45,7 @@ pub(crate) fn classes() -> &'static Path {
                     "Hadoop",
                     "Backends",
                     "LostState",
+                    "Parses",
                     "Plans",
                     "Writes",
                     "JobJars",

@@ -47,6 +47,7 @@ mod reports;
 mod results;
 mod s3;
 mod shipped;
+mod sql;
 mod starts;
 mod typed;
 mod user_jars;

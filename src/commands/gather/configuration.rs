@@ -2,8 +2,8 @@
 
 use super::assessed::{LoadOptions, LoadedConfig};
 use super::file_text::{FileText, LoadedConfigs, known_version};
+use super::job_file;
 use super::project::Project;
-use super::python_job;
 use super::readers::FileReaders;
 use super::single_dockerfile::{self, is_dockerfile};
 use super::{embedding_file, flink_file, helmfile, job_code, leftover, readers, release};
@@ -13,7 +13,7 @@ use crate::commands::host::{Host, MachineInput};
 use crate::config::{decode, manifest};
 use crate::error::Error;
 use crate::flink::Version;
-use crate::flink::pyflink;
+use crate::flink::job_file::JobLanguage;
 use crate::flink::target::FileName;
 use crate::io::{self, Beside, ConfigFile, InputPath};
 use crate::words::quoted;
@@ -230,8 +230,10 @@ fn read_configs(
     };
 
     // Other commands than `validate` need options, and neither a job nor a Dockerfile has any.
-    if pyflink::is_job(&text.name, text.bytes) && (text.file.by_walk || options.uses_readers) {
-        return Ok(python_job::load(&text, args, options));
+    if let Some(language) = JobLanguage::of_job(&text.name, text.bytes)
+        && (text.file.by_walk || options.uses_readers)
+    {
+        return Ok(job_file::load(&text, language, args, options));
     }
     if is_dockerfile(text.file, &text.name)
         && (text.file.by_walk || options.uses_readers && !text.is_read_by_flink(args))

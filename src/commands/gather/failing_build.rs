@@ -5,7 +5,7 @@ use super::copy_source::{is_plain_source, is_written_file, path_in_context};
 use super::files_around::{is_never_created, may_be_merged};
 use super::missing_paths::{exists_from_root, has_files};
 use super::old_job::old_job_fault;
-use super::python_package::{other_package, unfitting_version};
+use super::python_package::{conflicting_packages, other_package, unfitting_version};
 use super::readers::find_service;
 use super::unexplained_copy::unexplained_copy;
 use crate::config::dockerfile::is_dockerfile_name;
@@ -79,7 +79,8 @@ fn faults_of_build(file: &ConfigFile, container: &DescribedContainer) -> Vec<Fau
         .or_else(|| old_job(file, container).filter(|_| old_connectors.is_empty()))
         .or_else(|| other_package(container, bounds).map(FaultKind::from))
         .or_else(|| unexplained_copy(file, container).map(FaultKind::from))
-        .or_else(|| unfitting_version(container, bounds).map(FaultKind::from));
+        .or_else(|| unfitting_version(container, bounds).map(FaultKind::from))
+        .or_else(|| conflicting_packages(container, bounds).map(FaultKind::from));
     first.into_iter().chain(old_connectors).collect()
 }
 

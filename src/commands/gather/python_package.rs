@@ -1,8 +1,12 @@
-//! Finds Dockerfiles that install the wrong package for PyFlink, or a version that does not fit their Python.
+//! Finds Dockerfiles that install the wrong package for PyFlink, or a version that does not fit their
+//! Python or their other packages.
 
 use super::containers::{DescribedContainer, read_text};
 use crate::config::dockerfile::BuiltImage;
-use crate::config::manifest::{ImageFault, contains_any, file_name, unsupported_python};
+use crate::config::manifest::{
+    ImageFault, ImageVersion, contains_any, file_name, unsupported_python,
+};
+use crate::flink::package_limits::exceeded_limits;
 use crate::io::Bounds;
 
 /// Further files with requirements are not read.
@@ -94,6 +98,51 @@ pub(super) fn unfitting_version(
     let versions = requirements.versions_of("apache-flink").take(MOST_VERSIONS);
     let faults = versions.map(|version| unsupported_python(image, version.strip_prefix("==")?));
     faults.collect::<Option<Vec<_>>>()?.pop()
+}
+
+/// Reports one call of pip with `apache-flink` and a package that is too new for it. A later call would only warn.
+pub(super) fn conflicting_packages(
+    container: &DescribedContainer,
+    bounds: &Bounds,
+) -> Option<ImageFault> {
+    /// Texts in steps after which pip can accept a conflict. It does so before version 20.3, which old Pythons bring.
+    const LENIENT_TEXTS: [&str; 8] = [
+        "3.7.",
+        "3.8.",
+        "legacy-resolver",
+        "no-deps",
+        "no_deps",
+        "override",
+        "pip<",
+        "pip==",
+    ];
+    const MOST_CALLS: usize = 10;
+
+    let image = container.built_image.as_ref()?;
+    let has_new_base = ImageVersion::of(&image.base)
+        .is_some_and(|base| base.is_official && base.is_at_least((1, 16)));
+    let is_lenient = |step: &String| {
+        !step.contains(".jar") && contains_any(&step.to_lowercase(), &LENIENT_TEXTS)
+    };
+    if !has_new_base
+        || container.build.as_ref()?.has_unknown_args
+        || image.steps.iter().any(is_lenient)
+    {
+        return None;
+    }
+
+    let calls = image
+        .required_steps
+        .iter()
+        .filter(|step| pip_arguments(step).is_some());
+    calls.take(MOST_CALLS).find_map(|call| {
+        let requirements = Requirements::of(std::slice::from_ref(call), container, bounds);
+        let limits = exceeded_limits(|package| requirements.versions_of(package).next());
+        let is_certain = !limits.is_empty()
+            && !call.contains(';')
+            && !may_get_other_package(image, requirements.lines());
+        is_certain.then_some(ImageFault::ConflictingPackages { limits })
+    })
 }
 
 /// Reports `pyflink`. On PyPI, that is another project than PyFlink, and its only version is 1.0.

@@ -5,6 +5,7 @@ use super::job_fault::{JobCheck, JobFault, JobNeed};
 use super::probe::ClosedPort;
 use super::python_fault::PythonFault;
 use super::secret_variable::SecretVariable;
+use super::sql_fault::SqlFault;
 use super::submission::JobClient;
 use super::workload_fault::{AddressMistake, WorkloadFault};
 use crate::config::dockerfile::GivenFile;
@@ -37,29 +38,43 @@ pub enum FaultKind {
     },
     /// A service builds its image. `check_builds` replaces this by the reason why the build fails, if
     /// there is one.
-    UncheckedBuild { service: String },
+    UncheckedBuild {
+        service: String,
+    },
     /// A service names this `env_file`. `resolve_service_fault` replaces this by a secret in it, if there is
     /// one.
-    UncheckedEnvFile { path: String },
+    UncheckedEnvFile {
+        path: String,
+    },
     /// A service starts the only JobManager. `resolve_service_fault` replaces this by the fault of a directory
     /// that the code of a job names, if there is one.
-    UncheckedJobCode { service: String },
+    UncheckedJobCode {
+        service: String,
+    },
     /// A service has an image of Flink. `resolve_service_fault` replaces this by a jar that the cluster
     /// lacks, if there is one.
     UncheckedJars,
     /// A TaskManager has `container_name`. `resolve_service_fault` replaces this by a refusal, if a
     /// script scales the service.
-    UncheckedScale { service: String },
+    UncheckedScale {
+        service: String,
+    },
     /// A compose file starts one cluster. `resolve_service_fault` replaces this by `Job`, if the check fails.
     PendingJobCheck(JobCheck),
     /// A job of the repository does not work on this cluster.
     Job(JobFault),
     /// The file is a job for PyFlink, and has a mistake.
     Python(PythonFault),
+    Sql(SqlFault),
     /// A service mounts the jar `source` and `others` more, which the repository does not have.
-    MissingJar { source: String, others: usize },
+    MissingJar {
+        source: String,
+        others: usize,
+    },
     /// An option for the JVM loads an agent from `path`, which the container does not have.
-    MissingAgent { path: String },
+    MissingAgent {
+        path: String,
+    },
     /// The services get a file with SQL or Python, and nothing adds the jars for these needs.
     UnmetNeeds {
         job_file: String,
@@ -67,7 +82,9 @@ pub enum FaultKind {
     },
     /// A cluster has this image of Flink 2. The caller replaces this by `OldJob`, if the
     /// repository has such a job.
-    UncheckedJobs { image: String },
+    UncheckedJobs {
+        image: String,
+    },
     /// The file `job_file` uses a class that this image, which has Flink 2, does not have.
     OldJob {
         image: String,
@@ -89,15 +106,27 @@ pub enum FaultKind {
     SecretVariable(SecretVariable),
     /// The file `job_file` with the code of a job puts checkpoints into a directory that JobManager and
     /// TaskManagers do not share.
-    UnsharedJobDirectory { job_file: String, path: String },
+    UnsharedJobDirectory {
+        job_file: String,
+        path: String,
+    },
     /// The job in `job_file` takes checkpoints, and nothing names the volume for them at `path`.
-    UnusedCheckpointVolume { job_file: String, path: String },
+    UnusedCheckpointVolume {
+        job_file: String,
+        path: String,
+    },
     /// The container's command starts no process that keeps the container running.
-    NothingRuns { command: String, help: String },
+    NothingRuns {
+        command: String,
+        help: String,
+    },
     /// The value of a variable is a number or a truth value, which the API server refuses.
     UnquotedVariable,
     /// The container starts a script of Flink itself, so nothing applies this variable.
-    SkippedVariable { variable: String, script: String },
+    SkippedVariable {
+        variable: String,
+        script: String,
+    },
     /// The container starts this program instead of the start script, which would read
     /// `FLINK_PROPERTIES`.
     ReplacedScript {
@@ -108,15 +137,24 @@ pub enum FaultKind {
         is_first: bool,
     },
     /// This directory of the host is mounted over Flink's `lib`, and lacks `flink-dist`.
-    HiddenJars { directory: String },
+    HiddenJars {
+        directory: String,
+    },
     /// A pod has an empty volume in the place of Flink's `lib`.
     EmptyLib,
     /// A service mounts `source` as the program that it starts. The caller checks whether it exists.
-    MissingProgram { source: String },
+    MissingProgram {
+        source: String,
+    },
     /// The caller checks whether the program of this service can run.
-    UncheckedProgram { service: String },
+    UncheckedProgram {
+        service: String,
+    },
     /// Linux refuses to run the program of a service. `script` is relative to the compose file.
-    UnstartableScript { script: String, cause: ScriptFault },
+    UnstartableScript {
+        script: String,
+        cause: ScriptFault,
+    },
     /// An image with Flink 2 gets this connector for Flink 1.
     OldConnector {
         jar: String,
@@ -136,11 +174,19 @@ pub enum FaultKind {
         may_have_pyflink: bool,
     },
     /// The Dockerfile puts this connector into `lib`, without a library that it needs.
-    ThinConnector { jar: String, library: Library },
+    ThinConnector {
+        jar: String,
+        library: Library,
+    },
     /// A Dockerfile downloads a connector with the version of a Flink that no longer published it.
-    UnpublishedConnector { jar: String },
+    UnpublishedConnector {
+        jar: String,
+    },
     /// A Dockerfile downloads a replaced release of Flink from the mirror `host`.
-    ArchivedRelease { release: String, host: String },
+    ArchivedRelease {
+        release: String,
+        host: String,
+    },
     /// A Dockerfile that no compose file uses cannot be built.
     FailingBuild(ImageFault),
     /// A service has no address of the JobManager. The caller checks whether its Dockerfile or its
@@ -161,23 +207,35 @@ pub enum FaultKind {
     },
     /// A service can have an image of Flink. `resolve_service_fault` replaces this by the fault of its Flink version,
     /// or of a job that is submitted in its container.
-    UncheckedService { service: String },
+    UncheckedService {
+        service: String,
+    },
     /// The file `script` submits a job for PyFlink in a container that has no program `python`.
     NoPython {
         script: String,
         installs_pyflink: bool,
     },
     /// The file `script` submits a job from a volume, and the host has no file at `source`.
-    MissingJobFile { script: String, source: String },
+    MissingJobFile {
+        script: String,
+        source: String,
+    },
     /// A client of Flink sends its requests to the JobManager's port for RPC.
     ClientAtRpcPort,
     /// The file `script` gives `flink run` a file with Python in the place of a jar.
-    PythonAsJar { script: String },
+    PythonAsJar {
+        script: String,
+    },
     /// Services mount this file of a job, and so many `others`, which the repository does not have.
-    MissingMountedJob { source: String, others: usize },
+    MissingMountedJob {
+        source: String,
+        others: usize,
+    },
     /// A service starts an image without an owner in its `name`. The caller checks whether the
     /// repository builds it.
-    UnbuiltImage { name: String },
+    UnbuiltImage {
+        name: String,
+    },
     /// A command of the container writes into `flink-conf.yaml`, and its image has Flink 2.
     OldFileInCommand,
     /// No script reads this variable, nor `others` of the same kind. `option` is the one that it should set.
@@ -195,11 +253,17 @@ pub enum FaultKind {
         has_own_file: bool,
     },
     /// A TaskManager has no address of its JobManager. `service` is the JobManager, if it is known.
-    NoAddress { service: Option<String> },
+    NoAddress {
+        service: Option<String>,
+    },
     /// `jobmanager start-foreground`: `jobmanager.sh` takes the second word for the JobManager's address.
-    ActionAsAddress { action: String },
+    ActionAsAddress {
+        action: String,
+    },
     /// The JobManager has no address, but its TaskManagers call it by this name.
-    NamelessJobManager { name: String },
+    NamelessJobManager {
+        name: String,
+    },
     /// The JobManager has another address than the one that its TaskManagers call.
     OtherAddress {
         own: String,
@@ -208,9 +272,14 @@ pub enum FaultKind {
         is_sure: bool,
     },
     /// Several JobManagers with high availability announce this address.
-    SharedAddress { name: String },
+    SharedAddress {
+        name: String,
+    },
     /// No service has the name that the TaskManager calls. `meant` is similar.
-    UnknownService { name: String, meant: String },
+    UnknownService {
+        name: String,
+        meant: String,
+    },
     /// No container of a compose file has the name that the TaskManager calls. `service` is the
     /// JobManager.
     UnknownHost {
@@ -221,7 +290,10 @@ pub enum FaultKind {
     },
     /// A TaskManager has no network in common with the JobManager in `service`, which is in
     /// `network`.
-    SeparateNetworks { service: String, network: String },
+    SeparateNetworks {
+        service: String,
+        network: String,
+    },
     /// JobManager and TaskManager have different volumes, or none, at the directory of an option.
     UnsharedDirectory {
         option: String,
@@ -237,28 +309,42 @@ pub enum FaultKind {
         is_host_directory: bool,
     },
     /// The memory limit is below the size that the image gives the process, in megabytes.
-    SmallLimit { limit: String, size_mb: u64 },
+    SmallLimit {
+        limit: String,
+        size_mb: u64,
+    },
     /// An argument that Flink does not read.
     LostArgument(LostArgument),
     /// `-Dkey: value` in a command line for a shell, which makes two arguments of it.
-    ColonInCommand { key: String, others: usize },
+    ColonInCommand {
+        key: String,
+        others: usize,
+    },
     /// A Dockerfile calls apt as the user `flink`. `base` is the image, if that sets this user.
-    AptWithoutRoot { base: Option<String> },
+    AptWithoutRoot {
+        base: Option<String>,
+    },
     /// A Dockerfile calls `pip install` for the Python of Ubuntu in this image.
-    ManagedPython { base: String },
+    ManagedPython {
+        base: String,
+    },
     /// A document is not valid YAML, so `program` refuses the whole file.
     InvalidYaml {
         program: &'static str,
         reason: String,
     },
     /// With the default values, a template of a chart writes invalid YAML.
-    InvalidTemplate { reason: String },
+    InvalidTemplate {
+        reason: String,
+    },
     /// A template of a chart has a field or a variable with a hyphen in its name.
     HyphenInTemplate,
     /// A template of a chart has an action such as `{{ end-}}` or `{{ - if`.
     MisplacedHyphen,
     /// A template of a chart includes another one, which no file defines.
-    UndefinedTemplate { name: String },
+    UndefinedTemplate {
+        name: String,
+    },
     /// The pods that mount a ConfigMap are in another namespace.
     OtherNamespace {
         /// The name of the object that starts them.
@@ -284,18 +370,29 @@ pub enum FaultKind {
     /// Kubernetes does not have this API version of the object any more.
     RemovedApi(&'static str),
     /// A Dockerfile calls apt in an image whose Debian is only in the archive.
-    ArchivedDebian { base: String },
+    ArchivedDebian {
+        base: String,
+    },
     /// Docker Hub no longer has the base of a Dockerfile.
-    RemovedBase { base: String, java: u32 },
+    RemovedBase {
+        base: String,
+        java: u32,
+    },
     /// A line of a Dockerfile begins with no instruction.
-    UnknownInstruction { meant: Option<&'static str> },
+    UnknownInstruction {
+        meant: Option<&'static str>,
+    },
     /// A Dockerfile downloads a jar of Flink in a version such as `1.16`.
-    ShortJarVersion { jar: String },
+    ShortJarVersion {
+        jar: String,
+    },
     /// A container has `FLINK_PROPERTIES` several times.
     RepeatedProperties,
     /// The API server refuses the name of a port. `problem` is the end of a sentence about the
     /// name.
-    RefusedPortName { problem: &'static str },
+    RefusedPortName {
+        problem: &'static str,
+    },
     /// The JobManager is a `Job` that ends after six restarts of its container.
     CountedRestarts {
         /// True if the files show that the JobManager has high availability.
@@ -304,9 +401,13 @@ pub enum FaultKind {
         config_map: Option<String>,
     },
     /// An argument is still text of the examples in Flink's documentation.
-    SampleArgument { text: String },
+    SampleArgument {
+        text: String,
+    },
     /// A variable has `-Xmx`, which does not reach the JVM, or which Flink's own flag replaces.
-    HeapInVariable { variable: &'static str },
+    HeapInVariable {
+        variable: &'static str,
+    },
     /// The JobManager in `file` has the address of its pod as an argument, but no ConfigMap that it
     /// can mount turns high availability on.
     PodAddressWithoutHa {
@@ -316,29 +417,48 @@ pub enum FaultKind {
         has_alternative: bool,
     },
     /// The Dockerfile in `context` writes into `flink-conf.yaml`, and its image has Flink 2.
-    OldFileInImage { context: String },
+    OldFileInImage {
+        context: String,
+    },
     /// A service mounts `source` as Flink's configuration file, and the host does not have it.
-    MissingConfigFile { source: String },
+    MissingConfigFile {
+        source: String,
+    },
     /// This service needs an option of a file that only the other kind of process gets.
-    OneSidedOption { option: String, service: String },
+    OneSidedOption {
+        option: String,
+        service: String,
+    },
     /// Only the JobManager's `FLINK_PROPERTIES` has an option that the TaskManager `service` needs.
     WrongContainer {
         option: &'static str,
         service: String,
     },
     /// Only TaskManagers have a restart strategy. `service` is a JobManager.
-    StrategyOfTaskManager { service: String },
+    StrategyOfTaskManager {
+        service: String,
+    },
     /// The JobManager has an interval for checkpoints, and the service `client`, which submits jobs, has
     /// none. The caller checks the jobs.
-    ClientWithoutInterval { client: String },
+    ClientWithoutInterval {
+        client: String,
+    },
     /// A directory is on MinIO, and no option names the server.
-    NoS3Endpoint { option: String },
+    NoS3Endpoint {
+        option: String,
+    },
     /// The endpoint is MinIO, and Flink calls this host, whose name begins with the bucket.
-    NoPathStyle { host: String },
+    NoPathStyle {
+        host: String,
+    },
     /// A TaskManager in the network of the host calls the service with this name.
-    NameOnHost { name: String },
+    NameOnHost {
+        name: String,
+    },
     /// The user `flink` runs this command, which only root can run.
-    NeedsRoot { command: String },
+    NeedsRoot {
+        command: String,
+    },
     /// `standalone-job` has no jar with a job.
     NoJobJar,
     /// A compose file starts a JobManager, but no TaskManager.

@@ -204,8 +204,8 @@ impl Manifest {
         manifest
     }
 
-    /// A job for PyFlink, with the places that a report hides.
-    pub fn of_python_job(faults: Vec<ContainerFault>, secrets: Vec<Span>) -> Self {
+    /// A job in Python or SQL, with the places that a report hides.
+    pub fn of_job(faults: Vec<ContainerFault>, secrets: Vec<Span>) -> Self {
         let mut inner = EmbeddedConfig::without_options("job".to_owned());
         inner.started.faults = faults;
         inner.started.is_job_code = true;

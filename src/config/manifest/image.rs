@@ -120,7 +120,7 @@ impl ImageVersion {
     }
 
     /// True for this minor version, and for each later one.
-    pub(super) fn is_at_least(&self, first: (u32, u32)) -> bool {
+    pub fn is_at_least(&self, first: (u32, u32)) -> bool {
         self.is_latest() || minor_release(&self.release).is_some_and(|release| release >= first)
     }
 

@@ -20,6 +20,8 @@ pub struct FailingImport {
 pub enum PythonFault {
     FailingImport(Box<FailingImport>),
     NoWatermarkStrategy,
+    DurationForWindow,
+    TimeForWatermark,
     SourceInPython,
     SinkInPython,
     /// An operator without `output_type` feeds a sink for strings.

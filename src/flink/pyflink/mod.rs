@@ -4,6 +4,7 @@
 //! checks.
 
 mod calls;
+mod durations;
 mod imports;
 mod methods;
 mod names;
@@ -14,37 +15,40 @@ use super::Version;
 use crate::config::Span;
 use crate::config::manifest::PythonFault;
 use script::Script;
-pub use tokens::possible_secrets;
+pub(super) use tokens::possible_secrets;
 
-/// True for a Python file that uses PyFlink.
-pub fn is_job(name: &str, text: &[u8]) -> bool {
-    let has = |words: &[u8]| memchr::memmem::find(text, words).is_some();
-    name.ends_with(".py") && (has(b"from pyflink") || has(b"import pyflink"))
-}
-
-#[derive(Debug)]
-pub struct CheckedScript {
+#[derive(Default)]
+pub(super) struct CheckedScript {
     /// In the order of the text.
-    pub faults: Vec<(Span, PythonFault)>,
-    /// What was not checked, and why.
-    pub gap: Option<&'static str>,
+    pub(super) faults: Vec<(Span, PythonFault)>,
+    /// True if a limit has kept a part of the file from being checked.
+    pub(super) is_cut: bool,
 }
 
 /// An import must fail in all `versions`. These are empty for a version that fctl does not know.
-pub fn check_script(text: &str, versions: &[Version]) -> CheckedScript {
+pub(super) fn check_script(text: &str, versions: &[Version]) -> CheckedScript {
     let script = Script::read(text);
     let mut faults = imports::failing_imports(&script, versions);
     faults.extend(calls::failing_calls(&script));
     faults.extend(methods::failing_methods(&script));
+    faults.extend(durations::wrong_durations(&script));
     faults.sort_by_key(|(place, _)| *place);
+    CheckedScript {
+        faults,
+        is_cut: script.is_cut.get(),
+    }
+}
 
-    let gap = match (versions.is_empty(), script.is_cut.get()) {
-        (true, true) => {
-            Some("checked only in part: too long, and for a PyFlink that fctl does not know")
-        }
-        (true, false) => Some("imports not checked: fctl does not know this version of PyFlink"),
-        (false, true) => Some("checked only in part: it exceeds a limit in fctl explain MA032"),
-        (false, false) => None,
-    };
-    CheckedScript { faults, gap }
+/// The places between the quotes of each string. Docstrings are left out, and so are strings with escaped quotes.
+pub(super) fn string_contents(text: &str) -> Vec<Span> {
+    let script = Script::read(text);
+    // A docstring can have a prefix such as `r`.
+    let code = script
+        .statements
+        .iter()
+        .filter(|statement| statement.tokens.len() > 2 || statement.word(0) == "return");
+    let tokens = code
+        .flat_map(|statement| &statement.tokens)
+        .filter(|token| !token.text.contains("\\'"));
+    tokens.filter_map(tokens::PythonToken::content).collect()
 }

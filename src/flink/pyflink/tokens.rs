@@ -14,6 +14,15 @@ impl PythonToken<'_> {
         Span::new(self.start, self.start + self.text.len())
     }
 
+    /// The place between the quotes of a string.
+    pub(super) fn content(&self) -> Option<Span> {
+        ["\"\"\"", "'''", "\"", "'"].iter().find_map(|quote| {
+            let content = self.text.strip_prefix(quote)?.strip_suffix(quote)?;
+            let start = self.start + quote.len();
+            Some(Span::new(start, start + content.len()))
+        })
+    }
+
     /// 1 for an opening bracket, and -1 for a closing one.
     pub(super) fn nesting(&self) -> isize {
         match self.text {
@@ -63,7 +72,7 @@ fn quoted_length(text: &str) -> Option<usize> {
 }
 
 /// The places of texts, comments and long numbers. Any of them can be a password.
-pub fn possible_secrets(text: &str) -> Vec<Span> {
+pub(in crate::flink) fn possible_secrets(text: &str) -> Vec<Span> {
     let mut places: Vec<Span> = Vec::new();
     let mut has_open_field = false;
 

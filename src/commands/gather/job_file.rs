@@ -1,4 +1,5 @@
-//! Checks a job for PyFlink. One that a search finds only appears in the report if it has a fault.
+//! Checks a job in Python or SQL. One that a search finds only appears in the report if it has a
+//! fault, or was not checked completely.
 
 use super::account_permissions::{ProjectScope, scope_of};
 use super::assessed::LoadOptions;
@@ -6,32 +7,38 @@ use super::cache::Cache;
 use super::directory_names::is_old_copy;
 use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
-use super::pyflink_versions::project_versions;
+use super::project_versions::project_versions;
 use crate::cli::shared::TargetArgs;
-use crate::config::manifest::{ContainerFault, FaultKind, Manifest, file_name, merge_same};
+use crate::config::manifest::{Manifest, file_name};
 use crate::config::{Source, decode};
-use crate::flink::pyflink::{check_script, possible_secrets};
+use crate::flink::job_file::JobLanguage;
 use crate::flink::version::{ALL, Version};
 use crate::io::ConfigFile;
 use std::path::Path;
 
 /// Directories with tests, which can replace PyFlink, with copies, or with the code of other
 /// people.
-const SKIPPED_DIRECTORIES: [&str; 7] = [
+const SKIPPED_DIRECTORIES: [&str; 8] = [
     ".ipynb_checkpoints",
     "build",
     "dist-packages",
     "flink-python",
     "site-packages",
+    "target",
     "test",
     "tests",
 ];
 
 pub(crate) fn is_searched_job(file: &ConfigFile) -> bool {
-    file.by_walk && file.given.ends_with(".py")
+    file.by_walk && JobLanguage::of_name(&file.given).is_some()
 }
 
-pub(super) fn load(text: &FileText<'_>, args: &TargetArgs, options: LoadOptions) -> LoadedConfigs {
+pub(super) fn load(
+    text: &FileText<'_>,
+    language: JobLanguage,
+    args: &TargetArgs,
+    options: LoadOptions,
+) -> LoadedConfigs {
     let file = text.file;
     let scope = text
         .path
@@ -48,13 +55,8 @@ pub(super) fn load(text: &FileText<'_>, args: &TargetArgs, options: LoadOptions)
         None if content.contains("# /// script") => ALL.to_vec(),
         None => scope.map_or_else(|| ALL.to_vec(), |scope| versions_in(&scope)),
     };
-    let checked = check_script(&content, &versions);
-    let faults = checked
-        .faults
-        .into_iter()
-        .map(|(place, fault)| ContainerFault::new(FaultKind::Python(fault), place));
-    let faults = merge_same(faults.collect());
-    if file.by_walk && faults.is_empty() {
+    let checked = language.check(&content, &versions);
+    if file.by_walk && checked.faults.is_empty() {
         return Vec::from_iter(
             checked
                 .gap
@@ -62,7 +64,7 @@ pub(super) fn load(text: &FileText<'_>, args: &TargetArgs, options: LoadOptions)
         );
     }
 
-    let manifest = Manifest::of_python_job(faults, possible_secrets(&content));
+    let manifest = Manifest::of_job(checked.faults, language.possible_secrets(&content));
     let mut configs = embedded::assess(
         &Source::new(text.name.as_str(), content),
         manifest,

@@ -1,4 +1,4 @@
-//! Finds the versions of PyFlink with which the jobs of a project can run. `flink run` takes that
+//! Finds the versions of Flink with which the jobs of a project can run. `flink run` takes that
 //! of the image, and `python` that of pip. So each version counts that the project names for Flink.
 
 use super::files_around::{has_extension, is_script, is_yaml};
@@ -7,7 +7,7 @@ use super::small_file::read_text;
 use crate::config::manifest::contains_any;
 use crate::flink::version::{ALL, NamedVersion, Version};
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// With more scripts, pages and settings, all versions count.
 const MOST_FILES: usize = 1_000;
@@ -25,7 +25,8 @@ const INSTALLED: [&str; 8] = [
 ];
 
 /// The same for a number that may be such a version.
-const MENTIONED: [&str; 5] = [
+const MENTIONED: [&str; 6] = [
+    "<flink.version>",
     "flink",
     "flink-",
     "flink:",
@@ -36,41 +37,70 @@ const MENTIONED: [&str; 5] = [
 /// The sorted versions. All if the project leaves the version open, and none if it names one that
 /// fctl does not know.
 pub(super) fn project_versions(project: &ProjectFiles) -> Vec<Version> {
-    let is_read = |path: &&PathBuf| {
-        is_script(path)
-            || is_yaml(path)
-            || has_extension(path, &["cfg", "in", "tf", "toml", "txt"])
-            || [".env", "Pipfile", "setup.py"]
-                .iter()
-                .any(|name| path.ends_with(name))
+    let paths: Vec<&PathBuf> = project
+        .files
+        .iter()
+        .filter(|path| can_name_version(path))
+        .collect();
+    let mut evidence = VersionEvidence {
+        is_open: !project.is_complete || paths.len() > MOST_FILES,
+        ..VersionEvidence::default()
     };
-    let paths: Vec<&PathBuf> = project.files.iter().filter(is_read).collect();
-
-    let mut named = BTreeSet::new();
-    let mut is_open = !project.is_complete || paths.len() > MOST_FILES;
-    let mut is_installed = false;
     for path in paths.into_iter().take(MOST_FILES) {
+        evidence.add_file(path);
+    }
+
+    match evidence
+        .named
+        .into_iter()
+        .map(NamedVersion::known)
+        .collect()
+    {
+        Some(_) if evidence.is_open || !evidence.is_installed => ALL.to_vec(),
+        Some(versions) => versions,
+        None => Vec::new(),
+    }
+}
+
+fn can_name_version(path: &Path) -> bool {
+    is_script(path)
+        || is_yaml(path)
+        || has_extension(path, &["cfg", "in", "tf", "toml", "txt"])
+        || [".env", "Pipfile", "pom.xml", "setup.py"]
+            .iter()
+            .any(|name| path.ends_with(name))
+}
+
+#[derive(Default)]
+struct VersionEvidence {
+    named: BTreeSet<NamedVersion>,
+    /// True if a file installs a fixed version.
+    is_installed: bool,
+    /// True if a job can also get a version that no file names.
+    is_open: bool,
+}
+
+impl VersionEvidence {
+    fn add_file(&mut self, path: &Path) {
         let text = read_text(path).unwrap_or_default().to_lowercase();
-        for line in text.lines().filter(|line| line.contains("flink")) {
-            let line = compact(line);
-            named.extend(versions_behind(&INSTALLED, &line));
-            named.extend(versions_behind(&MENTIONED, &line));
+        let is_page = has_extension(path, &["md"]);
+
+        for line in text
+            .lines()
+            .filter(|line| line.contains("flink"))
+            .map(compact)
+        {
+            self.named.extend(versions_behind(&INSTALLED, &line));
+            self.named.extend(versions_behind(&MENTIONED, &line));
 
             // A page or a comment alone does not prove a version.
             let code = line.split('#').next().unwrap_or("");
-            let is_page = has_extension(path, &["md"]);
             if versions_behind(&INSTALLED, code).is_empty() {
-                is_open |= (!is_page || code.contains("pip")) && takes_any_version(code);
+                self.is_open |= (!is_page || code.contains("pip")) && takes_any_version(code);
             } else {
-                is_installed |= !is_page;
+                self.is_installed |= !is_page;
             }
         }
-    }
-
-    match named.into_iter().map(NamedVersion::known).collect() {
-        Some(_) if is_open || !is_installed => ALL.to_vec(),
-        Some(versions) => versions,
-        None => Vec::new(),
     }
 }
 

@@ -1,0 +1,107 @@
+//! Finds reserved words that are used as names, and commas that are missing or left over.
+
+use super::reserved::reserving_versions;
+use super::statements::SqlStatement;
+use super::tokens::{SqlToken, depths};
+use crate::config::Span;
+use crate::config::manifest::SqlFault;
+use crate::flink::Version;
+
+/// A finding marks at most this many places.
+const MOST_PLACES: usize = 50;
+
+const TYPES: &str = "bigint binary boolean bytes char date decimal double float int integer map numeric row smallint \
+    string time timestamp timestamp_ltz tinyint varbinary varchar";
+
+/// A word must be reserved in all `versions`. Without a version, there are no faults.
+pub(in crate::flink) fn syntax_faults(
+    statements: &[SqlStatement<'_>],
+    versions: &[Version],
+) -> Vec<(Span, SqlFault)> {
+    if versions.is_empty() {
+        return Vec::new();
+    }
+
+    let mut faults = reserved_names(statements, versions);
+    let tables = statements
+        .iter()
+        .filter(|statement| !statement.options.is_empty());
+    let missing = tables.clone().flat_map(missing_commas).take(MOST_PLACES);
+    faults.extend(missing.map(|token| (token.place, SqlFault::MissingComma)));
+    let left_over = tables.flat_map(last_commas).take(MOST_PLACES);
+    faults.extend(left_over.map(|token| (token.place, SqlFault::LastComma)));
+    faults
+}
+
+/// All places get the same fault, so that they become one finding.
+fn reserved_names(statements: &[SqlStatement<'_>], versions: &[Version]) -> Vec<(Span, SqlFault)> {
+    let mut names: Vec<_> = statements.iter().flat_map(new_names).collect();
+    names.retain(|name| {
+        versions
+            .iter()
+            .all(|version| reserving_versions(name.text).contains(version))
+    });
+    names.sort_by_key(|name| name.place);
+    names.truncate(MOST_PLACES);
+
+    let mut words: Vec<String> = Vec::new();
+    for name in &names {
+        if !words.iter().any(|word| name.is(word)) {
+            words.push(name.text.to_owned());
+        }
+    }
+    names
+        .iter()
+        .map(|name| (name.place, SqlFault::ReservedWords(words.clone())))
+        .collect()
+}
+
+/// The names that a statement gives to columns and to the fields of a `ROW`.
+fn new_names<'a>(statement: &SqlStatement<'a>) -> impl Iterator<Item = SqlToken<'a>> {
+    let is_query = statement.options.is_empty();
+    let near_names = statement
+        .body
+        .windows(4)
+        .zip(depths(&statement.body))
+        .filter(move |(near, depth)| {
+            if is_query {
+                // `MATCH_RECOGNIZE` has conditions behind `AS`.
+                return near[0].is("as") && !near[1].is("false true") && near[2].is(", from");
+            }
+            let is_computed = *depth == 1 && near[2].is("as");
+            near[0].is("( , <")
+                && !near[1].is("case constraint not")
+                && (is_computed || starts_type(near[2], near[3]))
+        });
+    near_names.map(|(near, _)| near[1])
+}
+
+/// Without `<`, `ARRAY` is the end of a type.
+fn starts_type(first: SqlToken<'_>, second: SqlToken<'_>) -> bool {
+    first.is(TYPES) || first.is("array") && second.is("<")
+}
+
+/// The columns and options that follow another one without a comma.
+fn missing_commas<'a>(table: &SqlStatement<'a>) -> impl Iterator<Item = SqlToken<'a>> {
+    let columns = table.body.windows(4).filter(|near| {
+        let follows_column = near[0].is(TYPES) || near[0].is(")");
+        let is_name =
+            near[1].is_name() && !near[1].is(TYPES) && reserving_versions(near[1].text).is_empty();
+        let is_clause = near[1].is("watermark") && near[2].is("for")
+            || near[1].is("primary") && near[3].is("(");
+        follows_column && (is_clause || is_name && starts_type(near[2], near[3]))
+    });
+    let options = table
+        .options
+        .windows(3)
+        .filter(|near| near[0].is_string() && near[1].is_string() && near[2].is("="));
+    columns.chain(options).map(|near| near[1])
+}
+
+/// The commas behind the last column and behind the last option.
+fn last_commas<'a>(table: &SqlStatement<'a>) -> impl Iterator<Item = SqlToken<'a>> {
+    [&table.body, &table.options]
+        .into_iter()
+        .filter_map(|list| list.iter().nth_back(1).copied())
+        .filter(|token| token.is(","))
+}

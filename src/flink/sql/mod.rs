@@ -1,0 +1,12 @@
+//! Finds common mistakes in the syntax of Flink SQL. This is no complete parser: jobs have placeholders
+//! in their statements, and each Flink version has another grammar.
+//!
+//! Not here: which parts of a file are SQL, which `job_file` decides.
+
+mod faults;
+mod reserved;
+mod statements;
+mod tokens;
+
+pub(super) use faults::syntax_faults;
+pub(super) use statements::{SqlStatement, flink_statements};

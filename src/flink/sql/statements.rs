@@ -1,0 +1,129 @@
+//! Finds the statements that are for Flink. A file can also have statements for a database.
+
+use super::tokens::{SqlToken, depths, tokens};
+use crate::config::Span;
+use std::collections::HashSet;
+
+/// The tables of these connectors exist only in Flink.
+const STREAM_CONNECTORS: &str = "'datagen' 'faker' 'kafka' 'kinesis' 'pulsar' 'upsert-kafka'";
+
+/// Other engines have the same syntax for options, so the connector must be one of Flink.
+const OTHER_CONNECTORS: &str = "'blackhole' 'clickhouse' 'doris' 'elasticsearch-6' 'elasticsearch-7' 'filesystem' \
+    'hudi' 'iceberg' 'jdbc' 'mongodb' 'opensearch' 'paimon' 'print' 'starrocks'";
+
+pub(in crate::flink) struct SqlStatement<'a> {
+    /// All tokens of a query. For a table, those up to the end of its columns.
+    pub(super) body: Vec<SqlToken<'a>>,
+    /// The options of a table, from `WITH` to the closing bracket. Empty for a query.
+    pub(super) options: Vec<SqlToken<'a>>,
+}
+
+impl<'a> SqlStatement<'a> {
+    /// `None` unless the tokens create a table with a connector of Flink.
+    fn table(tokens: &[SqlToken<'a>]) -> Option<Self> {
+        let body = through_brackets(tokens).filter(|_| creates(tokens, "table"))?;
+        let rest = &tokens[body.len()..];
+        let options_start = rest.iter().position(|token| token.is("with"))?;
+        let table = Self {
+            body: body.to_vec(),
+            options: through_brackets(&rest[options_start..])?.to_vec(),
+        };
+
+        let connector = table.option("'connector'")?;
+        let is_known = connector.is(STREAM_CONNECTORS)
+            || connector.is(OTHER_CONNECTORS)
+            || connector.text.ends_with("-cdc'");
+        // Flink has no such option, but other engines need it.
+        let is_foreign = table
+            .option("'type'")
+            .is_some_and(|kind| kind.is("'sink' 'source'"));
+        (is_known && !is_foreign).then_some(table)
+    }
+
+    fn option(&self, key: &str) -> Option<SqlToken<'a>> {
+        let option = self
+            .options
+            .windows(3)
+            .find(|option| option[0].text == key && option[1].is("="))?;
+        Some(option[2])
+    }
+
+    /// The name of a table that exists only in Flink.
+    fn stream_name(&self) -> Option<&'a str> {
+        let name = self.body.iter().take_while(|token| !token.is("(")).last()?;
+        self.option("'connector'")?
+            .is(STREAM_CONNECTORS)
+            .then(|| name.text.trim_matches('`'))
+    }
+
+    /// The places of names, signs and the keys of options. Anything else can be a secret.
+    pub(in crate::flink) fn harmless_places(&self) -> impl Iterator<Item = Span> {
+        let is_short =
+            |token: &SqlToken<'_>| token.text.len() <= 2 && !token.text.starts_with(['\'', '"']);
+        let of_body = self
+            .body
+            .iter()
+            .filter(move |token| token.is_name() || is_short(token));
+
+        let is_key = |text: &str| {
+            text.starts_with('\'')
+                && text
+                    .chars()
+                    .all(|c| c.is_ascii_lowercase() || "'.-".contains(c))
+        };
+        let keys = self
+            .options
+            .windows(3)
+            .filter(move |near| !near[0].is("=") && is_key(near[1].text) && near[2].is("="));
+        let signs = self.options.iter().filter(|token| token.is("with ( ) , ="));
+        of_body
+            .chain(keys.map(|near| &near[1]))
+            .chain(signs)
+            .map(|token| token.place)
+    }
+}
+
+/// The tables with a connector, and each `INSERT` and view that reads a stream among them. `parts` are the places of SQL.
+pub(in crate::flink) fn flink_statements<'a>(
+    file: &'a str,
+    parts: &[Span],
+) -> Vec<SqlStatement<'a>> {
+    let parts: Vec<_> = parts.iter().map(|part| tokens(file, *part)).collect();
+    // People who paste statements one by one leave out the semicolons.
+    let all = parts.iter().flat_map(|part| {
+        part.chunk_by(|previous, next| !previous.is(";") && !next.is("alter create insert set"))
+    });
+    let mut statements: Vec<_> = all.clone().filter_map(SqlStatement::table).collect();
+
+    let streams: HashSet<&str> = statements
+        .iter()
+        .filter_map(SqlStatement::stream_name)
+        .collect();
+    let reads_stream = |pair: &[SqlToken<'_>]| {
+        pair[0].is("from table") && streams.contains(pair[1].text.trim_matches('`'))
+    };
+    let queries = all.filter(|tokens| {
+        (tokens[0].is("insert") || creates(tokens, "view")) && tokens.windows(2).any(reads_stream)
+    });
+    statements.extend(queries.map(|tokens| SqlStatement {
+        body: tokens.to_vec(),
+        options: Vec::new(),
+    }));
+    statements
+}
+
+/// `kind` is `table` or `view`.
+fn creates(tokens: &[SqlToken<'_>], kind: &str) -> bool {
+    let mut words = tokens.iter().filter(|token| !token.is("temporary"));
+    ["create", kind]
+        .iter()
+        .all(|word| words.next().is_some_and(|token| token.is(word)))
+}
+
+/// The tokens up to the end of the first pair of round brackets.
+fn through_brackets<'t, 'a>(tokens: &'t [SqlToken<'a>]) -> Option<&'t [SqlToken<'a>]> {
+    let end = depths(tokens)
+        .zip(tokens)
+        .position(|(depth, token)| depth == 0 && token.is(")"))?;
+    Some(&tokens[..=end])
+}

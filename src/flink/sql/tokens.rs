@@ -1,0 +1,94 @@
+//! Splits SQL into tokens, and leaves out its comments.
+
+use crate::config::Span;
+
+/// A word, a text or name with its quotes, a `{placeholder}` or one other character.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct SqlToken<'a> {
+    pub(super) text: &'a str,
+    pub(super) place: Span,
+}
+
+impl SqlToken<'_> {
+    /// True for one of the words, in any case. `words` has spaces between them.
+    pub(super) fn is(&self, words: &str) -> bool {
+        words
+            .split(' ')
+            .any(|word| word.eq_ignore_ascii_case(self.text))
+    }
+
+    pub(super) fn is_string(&self) -> bool {
+        self.text.starts_with('\'')
+    }
+
+    pub(super) fn is_name(&self) -> bool {
+        self.text
+            .starts_with(|c: char| c.is_alphabetic() || c == '_' || c == '`')
+    }
+}
+
+/// The tokens in one part of a file.
+pub(super) fn tokens(file: &str, part: Span) -> Vec<SqlToken<'_>> {
+    let mut all = Vec::new();
+    let mut rest = &file[part.start..part.end];
+
+    while let Some(first) = rest.chars().next() {
+        let skipped = skipped_length(rest, first);
+        let length = skipped.unwrap_or_else(|| token_length(rest, first));
+        if skipped.is_none() {
+            let start = part.end - rest.len();
+            all.push(SqlToken {
+                text: &rest[..length],
+                place: Span::new(start, start + length),
+            });
+        }
+        rest = &rest[length..];
+    }
+    all
+}
+
+/// The length of the comment or space at the start. In a string of Python, a backslash can write a space.
+fn skipped_length(text: &str, first: char) -> Option<usize> {
+    let starts_with = |signs: &[&str]| text.get(..2).is_some_and(|start| signs.contains(&start));
+    if first == '#' || starts_with(&["--", "//"]) {
+        Some(length_with(text, "\n"))
+    } else if starts_with(&["/*"]) {
+        Some(length_with(text, "*/"))
+    } else if starts_with(&["\\n", "\\t", "\\\n", "\\\r"]) {
+        Some(2)
+    } else {
+        (first.is_whitespace() || first == '\u{feff}').then(|| first.len_utf8())
+    }
+}
+
+fn token_length(text: &str, first: char) -> usize {
+    let is_of_word = |c: char| c.is_alphanumeric() || "_$".contains(c);
+    match first {
+        '\'' | '"' | '`' => {
+            // Two quotes in a row stand for one.
+            let mut length = 0;
+            while text[length..].starts_with(first) {
+                length += length_with(&text[length..], &text[..1]);
+            }
+            length
+        }
+        '{' => length_with(text, "}"),
+        _ if is_of_word(first) => text.find(|c| !is_of_word(c)).unwrap_or(text.len()),
+        _ => first.len_utf8(),
+    }
+}
+
+/// The length up to and with the next `end` behind the first byte, or else that of the whole text.
+fn length_with(text: &str, end: &str) -> usize {
+    text[1..]
+        .find(end)
+        .map_or(text.len(), |at| 1 + at + end.len())
+}
+
+/// For each token, the number of round brackets that are open behind it.
+pub(super) fn depths(tokens: &[SqlToken<'_>]) -> impl Iterator<Item = isize> {
+    tokens.iter().scan(0, |depth, token| {
+        *depth += isize::from(token.text == "(") - isize::from(token.text == ")");
+        Some(*depth)
+    })
+}

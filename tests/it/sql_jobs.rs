@@ -1,0 +1,153 @@
+//! Statements that Flink SQL refuses (MA033). `tests/oracle/sql.rs` gives the same mistakes to Flink.
+
+use crate::given_files::repository;
+use crate::plain_pods::findings;
+use crate::support::fctl;
+use expect_test::expect;
+use fctl::flink::job_file::JobLanguage;
+
+const MISTAKES: &str = include_str!("../../fixtures/sql-mistakes.tsv");
+const CLICKS: &str = "CREATE TABLE clicks (a INT) WITH ('connector' = 'kafka')";
+
+/// A search needs a configuration, too.
+fn check(files: &[(&str, &str)]) -> String {
+    findings(&[files, &[("conf/flink-conf.yaml", "rest.port: 8081\n")]].concat())
+}
+
+/// The findings for a statement. They must be the same in SQL and in Python.
+fn check_statement(statement: &str) -> String {
+    let found = check(&[("a.sql", &format!("\u{feff}{CLICKS};\r\n{statement};"))]);
+    let python = format!("import pyflink\nrun(\"{CLICKS}\")\nrun(f\"\"\"\\\n{statement}\n\"\"\")");
+    assert_eq!(check(&[("a.py", &python)]), found, "{statement}");
+    found
+}
+
+fn report(name: &str, text: &str) -> String {
+    let directory = repository(&[(name, text)]);
+    fctl(["validate", name]).dir(directory.path()).run().stdout
+}
+
+#[test]
+fn each_mistake_has_one_finding_that_its_help_removes() {
+    let mut all = Vec::new();
+    for (wrong, right) in MISTAKES.lines().filter_map(|line| line.split_once('\t')) {
+        let found = check_statement(wrong);
+        assert_eq!(found.matches("MA033").count(), 1, "{wrong}");
+        assert_eq!(check_statement(right), "");
+        all.push(found);
+    }
+    all.dedup();
+    expect![[r#"
+        warning MA033: `timestamp` is a reserved word: Flink refuses the statement
+          write such a name in backticks, here and wherever a query, a key or a watermark uses it
+        warning MA033: `Date` and `user` are reserved words: Flink refuses the statement
+          write such a name in backticks, here and wherever a query, a key or a watermark uses it
+        warning MA033: `language` is a reserved word: Flink refuses the statement
+          write such a name in backticks, here and wherever a query, a key or a watermark uses it
+        warning MA033: `day` is a reserved word: Flink refuses the statement
+          write such a name in backticks, here and wherever a query, a key or a watermark uses it
+        warning MA033: this entry lacks a comma before it: Flink refuses the statement
+          add a comma behind the previous column or option
+        warning MA033: a comma ends this list: Flink refuses the statement
+          delete the comma
+        warning MA033: `count` is a reserved word: Flink refuses the statement
+          write such a name in backticks, here and wherever a query, a key or a watermark uses it
+        warning MA033: `value` is a reserved word: Flink refuses the statement
+          write such a name in backticks, here and wherever a query, a key or a watermark uses it"#]].assert_eq(&all.join("\n"));
+}
+
+#[test]
+fn statements_that_can_work_have_no_finding() {
+    for statement in [
+        "CREATE TABLE t (timestamp BIGINT) WITH (fillfactor = 70)",
+        "CREATE TABLE t (timestamp BIGINT) WITH ('connector' = 'kafka', 'type' = 'source')",
+        "CREATE TABLE t (timestamp BIGINT) WITH ('connector' = 'websocket')",
+        "CREATE TABLE t (date DATE)\nCREATE TABLE u (a INT) WITH ('connector' = 'jdbc')\nCREATE VIEW v AS SELECT a AS day FROM u",
+        "CREATE TABLE t (a INT {more} b INT, {prefix}date DATE, %s) WITH ('connector' = 'kafka', ${LOGIN})",
+        "CREATE TABLE t (a INT -- , date DATE\n) WITH ('connector' = 'kafka')",
+        "INSERT INTO t SELECT * FROM clicks MATCH_RECOGNIZE (PATTERN (A B) DEFINE A AS TRUE, B AS a > 1)",
+    ] {
+        assert_eq!(check_statement(statement), "", "{statement}");
+    }
+    let docstring = format!(
+        "import pyflink\n\"\"\"{}\"\"\"\n",
+        CLICKS.replace("(a", "(date")
+    );
+    assert_eq!(check(&[("a.py", &docstring)]), "");
+}
+
+#[test]
+fn a_word_must_be_reserved_in_all_versions_of_the_project() {
+    let job = ("a.sql", &*CLICKS.replace("(a", "(model"));
+    let image = ("Dockerfile", "FROM flink:2.0.0");
+    assert!(check(&[job, image]).contains("MA033"));
+    assert_eq!(check(&[job]), "");
+    assert_eq!(
+        check(&[
+            job,
+            image,
+            ("pom.xml", "<flink.version>1.18.1</flink.version>")
+        ]),
+        ""
+    );
+}
+
+#[test]
+fn a_report_shows_only_names_and_signs() {
+    let sql = "CREATE USER bob IDENTIFIED BY h7Kq2; -- h7Kq2\nCREATE TABLE t (date DATE, a AS f('h7Kq2', \"h7Kq2\", 471147)) /* h7Kq2 */\nWITH ('connector' = 'jdbc', 'password' = 'h7''Kq2', 'a' = h7Kq2); SET a=h7Kq2";
+    let reports = report("a.sql", sql)
+        + &report(
+            "a.py",
+            &format!("import pyflink\nrun(\"\"\"{sql}\"\"\", 'h7Kq2')"),
+        );
+    assert!(!reports.contains("Kq2"), "{reports}");
+    expect![[r#"
+        a.sql (job)
+
+          warning [MA033] `date` is a reserved word: Flink refuses the statement
+           ╭─[a.sql:2:17]
+         1 │ ******
+         2 │ CREATE TABLE t (date DATE, a AS f(******, ******, ******)) ******
+           ·                 ────
+         3 │ WITH ('connector' = ******, 'password' = ******, 'a' = ******)******
+           ╰────
+          help: write such a name in backticks, here and wherever a query, a key or a watermark uses it
+
+        1 warning in 1 file; fctl explain MA033 tells more
+        a.py (job)
+
+          warning [MA033] `date` is a reserved word: Flink refuses the statement
+           ╭─[a.py:3:17]
+         2 │ run(******
+         3 │ CREATE TABLE t (date DATE, a AS f(******, ******, ******)) ******
+           ·                 ────
+         4 │ WITH ('connector' = ******, 'password' = ******, 'a' = ******)******, ******)
+           ╰────
+          help: write such a name in backticks, here and wherever a query, a key or a watermark uses it
+
+        1 warning in 1 file; fctl explain MA033 tells more
+    "#]].assert_eq(&reports);
+}
+
+#[test]
+fn a_comment_of_sql_ignores_a_finding() {
+    let wrong = CLICKS.replace("(a", "(date");
+    for text in [
+        format!("-- fctl: ignore[MA033]\n{wrong}"),
+        format!("{wrong} -- fctl: ignore[MA033]"),
+    ] {
+        assert_eq!(
+            report("a.sql", &text),
+            "a.sql (job)\n\nno findings in 1 file\n"
+        );
+    }
+}
+
+#[test]
+fn a_file_that_ends_anywhere_has_sorted_secrets() {
+    let text = format!("{CLICKS}; ä {{ä}} \\ä\n{}", MISTAKES.replace("(a ", "(ä "));
+    for (end, _) in text.char_indices() {
+        let places = JobLanguage::Sql.possible_secrets(&text[..end]);
+        assert!(places.is_sorted_by(|first, next| first.end <= next.start));
+    }
+}
