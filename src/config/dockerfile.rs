@@ -33,6 +33,8 @@ pub struct BuiltImage {
     pub stage_copies: Vec<GivenFile>,
     /// What those stages copy from the context.
     stage_sources: Vec<String>,
+    /// The images on which those stages are based.
+    pub stage_bases: Vec<String>,
     /// The commands of `RUN`, one by one and with the values of variables. `ENV` is there as
     /// `export`, and `WORKDIR` as `cd`. An empty text stands for commands that are not known.
     pub steps: Vec<String>,
@@ -221,7 +223,14 @@ impl DockerfileReader {
             .filter(|source| source.len() <= LONGEST_SOURCE)
             .cloned()
             .collect();
+        let base = self
+            .source_stage(rest)
+            .map(|stage| stage.image.base.clone())
+            .filter(|base| base.len() <= LONGEST_SOURCE);
+
         if let Some(stage) = self.stages.last_mut() {
+            stage.image.stage_bases.extend(base);
+            stage.image.stage_bases.truncate(MOST_SOURCES);
             stage.image.stage_sources.extend(sources);
             stage.image.stage_sources.truncate(MOST_SOURCES);
         }

@@ -64,6 +64,47 @@ impl StreamingJobs {
     }
 }
 
+/// Replaces the constant in Python's `set_parallelism(WORKERS)` by its number. `None` unless the code
+/// assigns the constant once. `keeps_default` gets the name and the default of an environment variable.
+pub fn with_parallelism_number(
+    code: &str,
+    keeps_default: impl Fn(&str, &str) -> bool,
+) -> Option<String> {
+    let (name, _) = code.split_once(".set_parallelism(")?.1.split_once(')')?;
+    let is_constant = !name.is_empty() && name.chars().all(|c| c.is_ascii_uppercase() || c == '_');
+    let assignments = code.lines().filter_map(|line| line.split_once('='));
+    let mut of_constant = assignments.filter(|(target, _)| is_constant && target.contains(name));
+    let (target, value) = of_constant.next()?;
+    if target.trim_end() != name || of_constant.next().is_some() {
+        return None;
+    }
+
+    let value = value
+        .split('#')
+        .next()?
+        .trim()
+        .replace([' ', '"', '\''], "");
+    let parts: Vec<&str> = value.split(['(', ',', ')']).collect();
+    let number: u32 = match parts[..] {
+        [number] => number.parse().ok()?,
+        [
+            "int",
+            "os.getenv" | "os.environ.get",
+            variable,
+            default,
+            "",
+            "",
+        ] if !code.contains("dotenv") && keeps_default(variable, default) => {
+            default.parse().ok()?
+        }
+        _ => return None,
+    };
+    Some(code.replace(
+        &format!(".set_parallelism({name})"),
+        &format!(".set_parallelism({number})"),
+    ))
+}
+
 /// Makes the calls of Java and Python look the same, and keeps the lines.
 fn compact_lines(code: &str) -> String {
     code.to_lowercase().replace(['_', ' ', '"', '\''], "")

@@ -20,7 +20,8 @@ Compose files, and the repository around them:
   repository names: a connector (Kafka, JDBC, Elasticsearch, CDC, Iceberg, Paimon), a format (Avro, ORC, Parquet), the driver of
   MySQL or PostgreSQL, Hadoop for Iceberg, ORC or Parquet, or a plugin for a table on S3.
   The rule is silent if the containers can get a directory of jars, or a jar whose contents fctl does not know. A directory
-  below `lib` that nothing creates counts as empty.
+  below `lib` that nothing creates counts as empty. A file that another service gets, too, only counts if Flink alone gets it by
+  its name.
 - A Dockerfile puts `flink-connector-kafka` into `lib`, and nothing adds `kafka-clients` there. A copy in the jar of the job
   does not help, because Flink loads the connector from `lib`.
 - A Dockerfile downloads `flink-sql-connector-mysql-cdc` 3.1 to 3.5 into `lib`, and nothing adds the driver of MySQL.

@@ -20,10 +20,12 @@ a page beside the file submits with `docker exec`:
 
 - A job for PyFlink needs the program `python`. Flink's images have no Python, and the package `python3` only brings
   `python3`. The rule is silent if a file can add the program, or names another one with `-pyclientexec`.
+  `docker exec CONTAINER python job.py` needs the program, too.
 - If the job has functions in Python, such as `map` or a UDF, its TaskManagers need Python and `apache-flink`, too. SQL alone
   needs Python only in the client. The rule is silent if the job brings an archive, or if the TaskManagers' Dockerfile calls pip.
 - The file behind `-py` or `sql-client.sh -f` must exist, if it is in a mounted directory of the Git repository. So must
-  a `.py` or `.sql` file that is mounted by itself. `flink run` needs `-py` in front of a file with Python.
+  a `.py` or `.sql` file that is mounted by itself, and a mounted jar if the repository neither builds nor downloads jars.
+  `flink run` needs `-py` in front of a file with Python.
 - With `standalone-job`, the TaskManagers need the jars in `usrlib`, too. The JobManager does not send them.
 - A jar in `add_jars` or `pipeline.jars` of a job for PyFlink must exist. The rule reports it if the Dockerfile downloads that
   library into `lib` under another path, and a container gets the job.
@@ -88,10 +90,9 @@ fn message_and_help(fault: &FaultKind) -> Option<(String, String)> {
         FaultKind::NoPython {
             script,
             installs_pyflink,
+            is_direct_call,
         } => (
-            format!(
-                "{script} submits a job for PyFlink in this container, which has no program `python`: the job never starts"
-            ),
+            no_python_text(script, *is_direct_call),
             if *installs_pyflink {
                 PYTHON_NAME_HELP
             } else {
@@ -136,6 +137,18 @@ fn message_and_help(fault: &FaultKind) -> Option<(String, String)> {
         ),
         _ => return jar_message_and_help(fault),
     })
+}
+
+/// "run.sh calls `python` in this container, which has no such program: the command fails"
+fn no_python_text(script: &str, is_direct_call: bool) -> String {
+    if is_direct_call {
+        return format!(
+            "{script} calls `python` in this container, which has no such program: the command fails"
+        );
+    }
+    format!(
+        "{script} submits a job for PyFlink in this container, which has no program `python`: the job never starts"
+    )
 }
 
 /// `./orders.sql and 2 other mounted files`

@@ -27,7 +27,8 @@ The last stage of each Dockerfile that you name, or that `--recursive` finds:
 - It calls `apt-get update` on Debian 10 or older, whose packages have moved to `archive.debian.org`. That is the system of tags
   with `buster`, and by their dates that of Flink's images up to 1.11.3, 1.12.4 and 1.13.1.
 - Its base is `openjdk` with only a major version, such as `openjdk:11-jre`. The maintainers deleted such tags in November 2025
-  (see pull request 550 of docker-library/openjdk). fctl does not ask the registry.
+  (see pull request 550 of docker-library/openjdk). fctl does not ask the registry. The base of a stage from which it
+  copies files counts, too.
 - A line of any stage begins with no instruction, often because the line before it lacks its backslash.
 
 The rule does not check a Dockerfile with `{{`, or with an `ARG` that has no default. A search also leaves out names such as

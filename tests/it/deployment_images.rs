@@ -455,3 +455,12 @@ fn a_script_can_replace_flinks_image() {
         ""
     );
 }
+
+#[test]
+fn a_script_can_compute_its_own_directory() {
+    let script = r#"TOP="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
+docker build -t orders:7 -f "$TOP/jobs/Dockerfile" "$TOP""#;
+
+    assert!(is_linked("bin/a.sh", script));
+    assert!(!is_linked("bin/a.sh", &script.replace("/jobs", "")));
+}

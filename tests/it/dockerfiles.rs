@@ -364,3 +364,15 @@ fn a_connector_that_does_not_exist_is_not_too_old() {
         run.stdout
     );
 }
+
+#[test]
+fn a_deleted_base_counts_in_a_stage_that_the_image_needs() {
+    const STAGES: &str = "FROM openjdk:11 AS maker\nFROM flink:1.20.1\n";
+    let with_copy = format!("{STAGES}COPY --from=maker /wren.jar /jobs/\n");
+
+    assert_eq!(
+        findings(&[("Dockerfile", &with_copy)]),
+        ["Dockerfile:1:1 MA027"]
+    );
+    assert!(findings(&[("Dockerfile", STAGES)]).is_empty());
+}

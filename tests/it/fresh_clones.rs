@@ -123,3 +123,35 @@ fn a_job_needs_a_directory_for_its_results() {
         ""
     );
 }
+
+#[test]
+fn a_mounted_jar_must_exist_outside_of_lib_too() {
+    const VOLUME: &str = "./orders.jar:/orders.jar";
+
+    assert!(with_volume(VOLUME, &[]).contains("MA026: the repository lacks ./orders.jar"));
+    for other in [
+        ("orders.jar", ""),
+        (".gitignore", "*.jar"),
+        ("job/pom.xml", "<project/>"),
+        ("README.md", "Download the jar first."),
+    ] {
+        assert_eq!(with_volume(VOLUME, &[other]), "", "{other:?}");
+    }
+}
+
+#[test]
+fn a_file_in_the_index_of_git_is_in_the_repository() {
+    // The byte before the path is its length.
+    const INDEX: (&str, &str) = (".git/index", "DIRC\0\x08wren.jar\0");
+    const VOLUME: &str = "./wren.jar:/opt/flink/lib/wren.jar";
+    let compose = cluster("flink:1.20.1", "").replace("image: flink:1.20.1", "build: .");
+    let dockerfile = ("Dockerfile", "FROM flink:1.20.1\nCOPY wren.jar /jobs/\n");
+
+    assert!(findings(&[("compose.yaml", &compose), dockerfile]).contains("MA020"));
+    assert_eq!(
+        findings(&[("compose.yaml", &compose), dockerfile, INDEX]),
+        ""
+    );
+    assert!(with_volume(VOLUME, &[]).contains("MA025"));
+    assert_eq!(with_volume(VOLUME, &[INDEX]), "");
+}

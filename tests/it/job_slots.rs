@@ -1,6 +1,6 @@
 //! Streaming jobs, compared with the slots of a compose file.
 
-use crate::hidden_faults::{in_compose, with_options};
+use crate::hidden_faults::{cluster, in_compose, with_options};
 
 const TWO_SLOTS: &str = "taskmanager.numberOfTaskSlots: 2";
 const RUN: (&str, &str) = ("run.sh", "flink run wren.jar\nsql-client.sh -f wren.sql\n");
@@ -140,4 +140,45 @@ fn the_job_must_be_for_this_cluster() {
     ] {
         assert!(!check(page), "{page}");
     }
+}
+
+#[test]
+fn a_constant_in_python_is_a_fixed_parallelism() {
+    const FROM_VARIABLE: &str = "WIDTH = int(os.getenv('WREN_WIDTH', '3'))";
+    let check = |constant: &str, service: &str, script: &str| {
+        let code = format!(
+            "from pyflink.datastream.connectors import kafka\n{constant}\n\
+             env = Any.get_execution_environment()\nenv.set_parallelism(WIDTH)\nKafkaSource.builder()\n"
+        );
+        let script = format!("{script}\nflink run -py wren.py\n");
+        warns(
+            &cluster(service),
+            &[("run.sh", &script), ("wren.py", &code)],
+        )
+    };
+
+    assert!(check("WIDTH = 3", "", ""));
+    assert!(check(FROM_VARIABLE, "", ""));
+    assert!(check(FROM_VARIABLE, "environment:\n  WREN_WIDTH: 3", ""));
+
+    assert!(!check("WIDTH = 3\nif small: WIDTH = 1", "", ""));
+    assert!(!check("WIDTH = 3 - spare", "", ""));
+    assert!(!check("WIDTH = 3 // 2", "", ""));
+    assert!(!check(FROM_VARIABLE, "environment:\n  WREN_WIDTH: 1", ""));
+    assert!(!check(FROM_VARIABLE, "", "export WREN_WIDTH=1"));
+}
+
+#[test]
+fn the_script_of_a_service_can_be_in_any_directory() {
+    const JOB: &str = "from pyflink.datastream.connectors import kafka\n\
+        env = Any.get_execution_environment()\nenv.set_parallelism(3)\nKafkaSource.builder()\n";
+    let compose = cluster("")
+        + "  client: {image: 'flink:1.18.1', volumes: ['./jobs:/jobs'], command: bash /jobs/go.sh}\n";
+    let check = |host: &str| {
+        let script = format!("flink run -m {host}:8081 -py /jobs/wren.py\n");
+        warns(&compose, &[("jobs/go.sh", &script), ("jobs/wren.py", JOB)])
+    };
+
+    assert!(check("jobmanager"));
+    assert!(!check("elsewhere"));
 }

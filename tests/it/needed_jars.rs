@@ -2,6 +2,7 @@
 
 use crate::given_files::{problems, repository, validate};
 use crate::hidden_faults::in_compose;
+use crate::plain_pods::findings;
 use expect_test::expect;
 
 const COMPOSE: &str = "\
@@ -165,4 +166,42 @@ fn a_file_with_variables_can_enable_the_plugin() {
         count("ENABLE_BUILT_IN_PLUGINS=flink-s3-fs-presto-1.20.1.jar"),
         0
     );
+}
+
+#[test]
+fn a_job_that_flink_gets_by_its_name_is_meant_for_flink() {
+    let compose = format!("{COMPOSE}  editor: {{image: editor, volumes: ['./jobs:/jobs']}}\n");
+    let sql = format!("CREATE TABLE a (id INT) WITH ({AVRO});");
+    let count = |source: &str| {
+        let dockerfile = format!("FROM flink:1.20.1\nCOPY {source} /jobs/\n");
+        in_compose(
+            "MA025",
+            &compose,
+            &[("Dockerfile", &dockerfile), ("jobs/wren.sql", &sql)],
+        )
+        .len()
+    };
+
+    assert_eq!(count("jobs/wren.sql"), 1);
+    assert_eq!(count("jobs"), 0);
+}
+
+#[test]
+fn a_link_for_python_does_not_fill_a_hidden_lib() {
+    let compose = COMPOSE.replace("build: .", "build: ., volumes: ['./more:/opt/flink/lib']");
+    let is_hidden = |link: &str| {
+        let dockerfile = format!(
+            "FROM flink:1.20.1\nRUN ln -s {link}\nCOPY start.sh /\nENTRYPOINT [\"bash\", \"/start.sh\"]\n"
+        );
+        findings(&[
+            ("compose.yaml", &compose),
+            ("Dockerfile", &dockerfile),
+            ("start.sh", "flink list\n"),
+            ("more/wren.jar", ""),
+        ])
+        .contains("hides")
+    };
+
+    assert!(is_hidden("python3 /usr/bin/python"));
+    assert!(!is_hidden("/other.sh /start.sh"));
 }

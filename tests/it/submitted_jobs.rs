@@ -395,3 +395,36 @@ fn a_setting_of_the_job_decides_about_checkpoints() {
         WARNING
     );
 }
+
+#[test]
+fn a_direct_call_of_python_needs_the_program() {
+    const CALL: &str = "docker compose exec -T jobmanager \\\n  python /jobs/wren.py";
+    let compose = with_options("", "");
+    let check = |script: &str| in_compose("MA026", &compose, &[("run.sh", script)]);
+
+    assert_eq!(check(CALL), WARNING);
+    assert_eq!(check(&CALL.replace("jobmanager", "producer")), NONE);
+    assert_eq!(check(&CALL.replace("/jobs/wren.py", "--version")), NONE);
+    assert_eq!(
+        in_compose("MA026", &built(&compose), &[("run.sh", CALL), WITH_PYTHON]),
+        NONE
+    );
+}
+
+#[test]
+fn a_service_can_repeat_the_working_directory_of_its_image() {
+    let files = [
+        (
+            "Dockerfile",
+            "FROM flink:1.18.1\nWORKDIR /jobs\nCOPY go.sh /jobs/\n",
+        ),
+        ("go.sh", "flink run wren.py\n"),
+    ];
+    let check = |directory: &str| {
+        let compose = with_client(&format!("bash go.sh\n    working_dir: {directory}"), "");
+        in_compose("MA026", &built(&compose), &files)
+    };
+
+    assert_eq!(check("/jobs"), WARNING);
+    assert_eq!(check("/other"), NONE);
+}

@@ -3,14 +3,13 @@
 use super::assessed::{LoadOptions, LoadedConfig, build_target, overlay};
 use super::containers::read_text;
 use super::embedded_version::{choose_for_part, image_version};
-use super::project_files::repository_root;
+use super::project_files::{is_tracked, repository_root};
 use crate::cli::shared::TargetArgs;
 use crate::config::manifest::{EnvFile, FaultKind, Form, first_secret, read_env_file};
 use crate::config::{Source, decode};
 use crate::flink::target::FactSource;
 use crate::flink::{Settings, Version, java};
-use crate::io::{self, Beside, ConfigFile};
-use std::path::Path;
+use crate::io::{Beside, ConfigFile};
 
 /// The configuration in an `env_file`. `None` if the file does not exist, or has no
 /// `FLINK_PROPERTIES`.
@@ -80,15 +79,4 @@ fn tracked_text(compose_file: &ConfigFile, path: &str) -> Option<String> {
         .filter(|_| bounds.contain(&given))?;
     let is_tracked = is_tracked(&repository_root(compose_file)?, &real_path)?;
     is_tracked.then(|| read_text(&real_path))?
-}
-
-/// True if Git's index names a file. `None` if fctl cannot read the index.
-fn is_tracked(root: &Path, file: &Path) -> Option<bool> {
-    let index = io::read_file(&root.join(".git/index")).ok()?;
-    let path = file.strip_prefix(root).ok()?.to_str()?;
-
-    // An entry has the length of the path in the byte before the path, and a zero byte after it.
-    let length = u8::try_from(path.len()).ok()?;
-    let entry = [&[length], path.as_bytes(), &[0]].concat();
-    Some(index.windows(entry.len()).any(|bytes| bytes == entry))
 }

@@ -1,11 +1,12 @@
 //! Finds jars and jobs that a cluster needs, and that nothing in its repository provides.
 
 use super::cache::Cache;
-use super::containers::{DescribedContainer, read_text, services_of};
-use super::files_around::{any_file_around, has_word, is_script, is_yaml};
+use super::containers::{DescribedContainer, normalized, read_text, services_of};
+use super::files_around::{any_file_around, has_extension, has_word, is_script, is_yaml};
 use super::jar_sources::{JarSources, may_fetch_jars};
+use super::job_code::is_build_file;
 use super::missing_paths::is_missing_file;
-use super::project_files::{ProjectFiles, repository_root};
+use super::project_files::{ProjectFiles, is_tracked, repository_root};
 use crate::config::Span;
 use crate::config::dockerfile::GivenFile;
 use crate::config::manifest::{
@@ -31,7 +32,11 @@ pub(super) fn missing_jar(file: &ConfigFile, place: Span) -> Option<ContainerFau
                 .or_else(|| unmet_needs(file, &of_flink, &others))?;
             Some(ContainerFault::new(kind, place))
         })
-        .or_else(|| missing_mounted_job(file, path, &of_flink));
+        .or_else(|| missing_mounted_job(file, path, &of_flink, &["py", "sql"]))
+        .or_else(|| {
+            missing_mounted_job(file, path, &of_flink, &["jar"])
+                .filter(|_| !may_fetch_jars(file) && !may_build_jars(file))
+        });
     let mut services = of_flink.iter();
     fault.filter(|_| !services.any(|service| service.may_have_other_volumes(&file.bounds)))
 }
@@ -48,12 +53,13 @@ fn missing_mount(
     first_missing(file, path, jars, kind).filter(|_| !may_fetch_jars(file))
 }
 
-/// Reports mounted files with Python or SQL that are not there. MA017 reports the program of a
+/// Reports mounted files with these extensions that are not there. MA017 reports the program of a
 /// service.
 fn missing_mounted_job(
     file: &ConfigFile,
     path: &Path,
     services: &[&DescribedContainer],
+    extensions: &[&str],
 ) -> Option<ContainerFault> {
     let volumes = services.iter().flat_map(|service| {
         service
@@ -63,7 +69,7 @@ fn missing_mounted_job(
     });
     let jobs = volumes
         .map(|volume| volume.source.as_str())
-        .filter(|source| source.ends_with(".py") || source.ends_with(".sql"));
+        .filter(|source| has_extension(Path::new(source), extensions));
     let fault = first_missing(file, path, jobs, |source, others| {
         FaultKind::MissingMountedJob { source, others }
     })?;
@@ -71,6 +77,13 @@ fn missing_mounted_job(
         FaultKind::MissingMountedJob { source, .. } if is_named_in_code(file, source) => None,
         _ => Some(fault),
     }
+}
+
+fn may_build_jars(file: &ConfigFile) -> bool {
+    repository_root(file).is_none_or(|root| {
+        let project = ProjectFiles::below(&root);
+        project.files.iter().any(|path| is_build_file(path))
+    })
 }
 
 /// True if a program or a build of the repository names a file, and so can write it.
@@ -100,13 +113,19 @@ fn first_missing<'a>(
     /// Each check reads the files around, so only some sources are checked.
     const MOST_SOURCES: usize = 20;
 
+    // A partial checkout can lack a file that a clone has.
+    let is_in_git = |source: &str| {
+        let wanted = normalized(&path.with_file_name(source));
+        repository_root(file).and_then(|root| is_tracked(&root, &wanted)) == Some(true)
+    };
+
     let beside: BTreeSet<&str> = sources
         .filter(|source| source.starts_with('.') && !source.contains('$'))
         .collect();
     let missing: Vec<&str> = beside
         .into_iter()
         .take(MOST_SOURCES)
-        .filter(|source| is_missing_file(path, source, &file.bounds))
+        .filter(|source| is_missing_file(path, source, &file.bounds) && !is_in_git(source))
         .collect();
 
     let text = (!missing.is_empty()).then(|| read_text(path))??;
@@ -150,7 +169,7 @@ fn start_outside_comments(text: &str, word: &str) -> Option<usize> {
     })
 }
 
-/// Reports the first file with SQL or Python that only services of Flink get, and that needs a jar that is nowhere.
+/// Reports the first file with SQL or Python that is meant for Flink, and that needs a jar that is nowhere.
 fn unmet_needs(
     file: &ConfigFile,
     of_flink: &[&DescribedContainer],
@@ -169,6 +188,10 @@ fn unmet_needs(
 
     let is_for_flink = |job_file: &Path| {
         let mut of_others = others.iter().flat_map(|service| &service.host_paths);
+        // A file that Flink gets by its name is meant for Flink, even if others get its directory.
+        if given.iter().any(|path| path == job_file) {
+            return !of_others.any(|path| path == job_file);
+        }
         is_given(job_file, &given) && !of_others.any(|path| job_file.starts_with(path))
     };
     let sources = JarSources::around(file)?;

@@ -1,13 +1,14 @@
 //! Finds streaming jobs that need more slots than the cluster of their compose file has.
 
 use super::cluster_slots::{default_parallelism, may_get_more_slots, most_slots};
+use super::compose_environment::ComposeEnvironment;
 use super::containers::{DescribedContainer, read_text, services_of};
 use super::job_code::brings_own_flink;
 use super::job_commands::JobCommands;
 use super::project_files::ProjectFiles;
 use super::submitted_jobs::jobs_at_start;
 use crate::config::manifest::{JobFault, SlotUse, SubmitCommand, contains_any, file_name};
-use crate::flink::job_slots::StreamingJobs;
+use crate::flink::job_slots::{StreamingJobs, with_parallelism_number};
 use crate::flink::job_source::without_comments;
 use crate::io::Bounds;
 use std::cell::LazyCell;
@@ -38,7 +39,9 @@ pub(super) fn too_few_slots(
         .map(String::as_str)
         .collect();
     let files: Vec<JobFile> = sources
-        .filter_map(|(name, text)| JobFile::read(name, &text, &host_names))
+        .filter_map(|(name, text)| {
+            JobFile::read(name, &job_code(&text, compose_file, root), &host_names)
+        })
         .collect();
     let commands = LazyCell::new(|| JobCommands::around(compose_file, bounds));
     let project = LazyCell::new(|| ProjectFiles::below(root));
@@ -56,9 +59,12 @@ pub(super) fn too_few_slots(
 
     // People also upload jars in the web UI.
     let is_submitted = |file: &JobFile| {
+        // The script of a service can change the default, but not the parallelism in a job.
         commands
             .is_submitted(file_name(&file.name))
             .unwrap_or(file.calls_service)
+            || file.jobs.parallelism.is_some()
+                && is_submitted_at_start(file, &files, services, bounds)
     };
     let too_large = files.iter().filter(|file| {
         file.slots(default) > available
@@ -76,6 +82,47 @@ pub(super) fn too_few_slots(
             available,
         },
     )
+}
+
+/// True if a service submits `file` to the cluster when it starts, and can mean none of the other `files`.
+fn is_submitted_at_start(
+    file: &JobFile,
+    files: &[JobFile],
+    services: &[&DescribedContainer],
+    bounds: &Bounds,
+) -> bool {
+    let Some(job_manager) = services.iter().find(|service| service.starts_job_manager()) else {
+        return false;
+    };
+
+    let mut commands = services
+        .iter()
+        .flat_map(|service| jobs_at_start(service, bounds));
+    commands.any(|command| {
+        let meant = files.iter().filter(|other| other.is_named_in(&command));
+        command.is_for_cluster(&job_manager.host_names)
+            && file.is_named_in(&command)
+            && meant.count() == 1
+    })
+}
+
+/// The code of a job without comments, and with its parallelism as a number if that is known.
+fn job_code(text: &str, compose_file: &Path, root: &Path) -> String {
+    let keeps_default = |variable: &str, default: &str| {
+        let environment = ComposeEnvironment::of(compose_file, root);
+        let compose_text = read_text(compose_file).unwrap_or_default();
+        let mut values = compose_text
+            .lines()
+            .filter_map(|line| line.split_once(variable));
+
+        values.all(|(_, value)| value.trim_matches([' ', ':', '=', '"', '\'']) == default)
+            && !compose_text.contains("env_file")
+            && !environment.is_in_env_file(variable)
+            && !environment.may_assign(variable)
+    };
+
+    let with_number = with_parallelism_number(text, keeps_default);
+    without_comments(with_number.as_deref().unwrap_or(text))
 }
 
 /// The slots of the jobs that the services submit when they start. `None` for less than two files.
@@ -118,18 +165,17 @@ fn slots_at_start(
 }
 
 impl JobFile {
-    fn read(name: String, text: &str, host_names: &HashSet<&str>) -> Option<Self> {
-        let code = without_comments(text);
+    fn read(name: String, code: &str, host_names: &HashSet<&str>) -> Option<Self> {
         // In a container, no other server is on localhost.
-        let calls_localhost = contains_any(&code, &["localhost:", "127.0.0.1:"])
-            && !contains_any(&code, &["getenv", "environ."]);
+        let calls_localhost = contains_any(code, &["localhost:", "127.0.0.1:"])
+            && !contains_any(code, &["getenv", "environ."]);
         let mut addresses = code.split('"').filter_map(|text| text.split_once(':'));
         let calls_service = addresses.any(|(host, _)| host_names.contains(host));
 
         let jobs = if name.ends_with(".sql") {
-            StreamingJobs::of_sql(&code)
+            StreamingJobs::of_sql(code)
         } else {
-            StreamingJobs::of_program(&code)
+            StreamingJobs::of_program(code)
         };
         jobs.filter(|_| calls_service || !calls_localhost)
             .map(|jobs| Self {

@@ -1,7 +1,7 @@
 //! Lists the files of a project, within a limit.
 
 use super::small_file::read_text;
-use crate::io::{Bounds, ConfigFile};
+use crate::io::{self, Bounds, ConfigFile};
 use std::collections::VecDeque;
 use std::fs::DirEntry;
 use std::path::{Path, PathBuf};
@@ -28,6 +28,17 @@ pub(super) fn repository_root(file: &ConfigFile) -> Option<PathBuf> {
 pub(super) fn root_above<'a>(directory: &'a Path, bounds: &Bounds) -> Option<&'a Path> {
     let mut levels = directory.ancestors().take(1 + MOST_LEVELS);
     levels.find(|level| bounds.contain_real_path(level) && level.join(".git").exists())
+}
+
+/// True if Git's index names a file. `None` if fctl cannot read the index.
+pub(super) fn is_tracked(root: &Path, file: &Path) -> Option<bool> {
+    let index = io::read_file(&root.join(".git/index")).ok()?;
+    let path = file.strip_prefix(root).ok()?.to_str()?;
+
+    // An entry has the length of the path in the byte before the path, and a zero byte after it.
+    let length = u8::try_from(path.len()).ok()?;
+    let entry = [&[length], path.as_bytes(), &[0]].concat();
+    Some(index.windows(entry.len()).any(|bytes| bytes == entry))
 }
 
 /// What is in and below a directory, the nearest first. Links are left out, because they could lead

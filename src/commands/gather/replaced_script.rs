@@ -198,7 +198,9 @@ pub(super) fn dockerfile_program(
 
     let is_known = is_of_host || PLAIN_PROGRAMS.contains(&file_name(program));
     // A step of the Dockerfile can write a script, or rename one.
-    if !is_known || image.steps.iter().any(|step| contains_any(step, texts)) {
+    let links_python = |step: &&String| step.starts_with("ln ") && step.ends_with("/bin/python");
+    let mut steps = image.steps.iter().filter(|step| !links_python(step));
+    if !is_known || steps.any(|step| contains_any(step, texts)) {
         return None;
     }
 

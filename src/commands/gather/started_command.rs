@@ -106,11 +106,25 @@ pub(super) fn project_file(
     bounds: &Bounds,
 ) -> Option<MountedFile> {
     let file = host_file(container, path)?;
-    let is_known = path.starts_with('/') || !read_text(&container.path)?.contains("working_dir");
+    let is_known = path.starts_with('/') || keeps_working_directory(container);
     let is_near = file
         .host_path
         .starts_with(container.path.parent()?.parent()?);
     (is_known && is_near && bounds.contain(&file.host_path)).then_some(file)
+}
+
+/// True if each `working_dir` in the compose file only repeats the `WORKDIR` of the container's image.
+fn keeps_working_directory(container: &DescribedContainer) -> bool {
+    let of_image = container
+        .built_image
+        .as_ref()
+        .map(|image| image.directory.as_str());
+    read_text(&container.path).is_some_and(|text| {
+        let mut settings = text
+            .lines()
+            .filter_map(|line| line.split_once("working_dir"));
+        settings.all(|(_, value)| Some(value.trim_matches([':', ' ', '"', '\''])) == of_image)
+    })
 }
 
 /// The file of the host that a container runs for this word of a command.

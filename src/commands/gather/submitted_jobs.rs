@@ -15,7 +15,7 @@ use super::started_command::StartedCommand;
 use crate::config::dockerfile::{BuiltImage, is_dockerfile_name};
 use crate::config::manifest::{
     DerivedImage, FaultKind, JobClient, SubmitCommand, contains_any, file_name, is_host_directory,
-    plain_client,
+    plain_client, runs_python_behind_exec,
 };
 use crate::io::{Bounds, ConfigFile};
 use std::path::{Path, PathBuf};
@@ -75,10 +75,30 @@ pub(super) fn submission_fault(file: &ConfigFile, service: &str) -> Option<Fault
                     submitted_jar_fault(file, &container, script, job).map(FaultKind::Job)
                 })
             })
-        });
+        })
+        .or_else(|| call_without_python(&container, &scripts, bounds));
     fault.filter(|fault| {
         !container.may_have_other_volumes(bounds)
             || matches!(fault, FaultKind::NoPython { .. }) && is_described_once(file, &container)
+    })
+}
+
+/// Reports `docker exec CONTAINER python job.py`. `scripts` are the [`exec_lines`].
+fn call_without_python(
+    container: &DescribedContainer,
+    scripts: &[(PathBuf, String)],
+    bounds: &Bounds,
+) -> Option<FaultKind> {
+    let runs_python = |line: &str| runs_python_behind_exec(line, &container.host_names);
+    let (path, _) = scripts
+        .iter()
+        .find(|(_, text)| text.lines().any(runs_python))?;
+    let script = path.file_name()?.to_string_lossy().into_owned();
+
+    lacks_python(container, bounds).then(|| FaultKind::NoPython {
+        script,
+        installs_pyflink: installs_pyflink(container, bounds),
+        is_direct_call: true,
     })
 }
 
@@ -203,7 +223,7 @@ fn exec_lines(compose_file: &Path, bounds: &Bounds) -> Vec<(PathBuf, String)> {
     let is_submission = |line: &&str| {
         line.len() < 1_000
             && line.contains(" exec ")
-            && contains_any(line, &["flink run", "sql-client.sh"])
+            && contains_any(line, &["flink run", "sql-client.sh", "python "])
     };
     let scripts = files_around(compose_file, bounds, is_script).filter_map(|(path, text)| {
         let joined = text.replace('\r', "").replace("\\\n", " ");
@@ -241,6 +261,7 @@ fn job_fault(
         return Some(FaultKind::NoPython {
             script,
             installs_pyflink,
+            is_direct_call: false,
         });
     }
 

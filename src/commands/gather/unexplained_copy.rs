@@ -7,7 +7,7 @@ use super::files_around::{is_template_of, is_yaml};
 use super::jar_sources::may_fetch_jars;
 use super::job_code::is_build_file;
 use super::missing_paths::exists_from_root;
-use super::project_files::{ProjectFiles, root_above};
+use super::project_files::{ProjectFiles, is_tracked, root_above};
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::manifest::{ImageFault, contains_any, file_name};
 use crate::io::ConfigFile;
@@ -43,9 +43,17 @@ pub(super) fn unexplained_copy(
             || source.ends_with(".jar") && may_fetch_jars(file)
     };
 
+    // A partial checkout can lack a file that a clone has.
+    let is_in_git = |source: &str| {
+        let path = container.path_of_copy(source);
+        path.and_then(|path| is_tracked(root, &path)) == Some(true)
+    };
+
     let sources = container.built_image.as_ref()?.needed_sources();
     let mut missing = sources.filter(is_missing).take(MOST_SOURCES);
-    let source = missing.find(|source| !is_explained(source))?.clone();
+    let source = missing
+        .find(|source| !is_explained(source) && !is_in_git(source))?
+        .clone();
     Some(ImageFault::UnexplainedCopy { source })
 }
 

@@ -212,6 +212,8 @@ pub enum FaultKind {
     },
     /// The file `script` submits a job for PyFlink in a container that has no program `python`.
     NoPython {
+        /// True for `python job.py`, and false for `flink run`.
+        is_direct_call: bool,
         script: String,
         installs_pyflink: bool,
     },

@@ -52,9 +52,30 @@ pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Option<Vec<Container
         kinds
             .into_iter()
             .filter_map(with_place)
+            .chain(removed_stage_base(text, image))
             .chain(unknown_instruction(text))
             .collect(),
     )
+}
+
+/// Reports the first deleted base of a stage from which the image copies files.
+fn removed_stage_base(text: &str, image: &BuiltImage) -> Option<ContainerFault> {
+    let mut others = image.stage_bases.iter().filter(|base| **base != image.base);
+    others.find_map(|base| {
+        let kind = removed_base(base)?;
+        let place = line_spans(text).find(|place| {
+            let line = &text[place.start..place.end];
+            starts_stage(line) && line.split_whitespace().any(|word| word == base)
+        })?;
+        Some(ContainerFault::new(kind, place))
+    })
+}
+
+fn starts_stage(line: &str) -> bool {
+    line.trim_start_matches('\u{feff}')
+        .split_whitespace()
+        .next()
+        .is_some_and(|word| word.eq_ignore_ascii_case("FROM"))
 }
 
 fn installs_flink(image: &BuiltImage) -> bool {
@@ -175,12 +196,6 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
     };
 
     let lines = || line_spans(text).map(|place| (place, &text[place.start..place.end]));
-    let starts_stage = |line: &str| {
-        line.trim_start_matches('\u{feff}')
-            .split_whitespace()
-            .next()
-            .is_some_and(|word| word.eq_ignore_ascii_case("FROM"))
-    };
     let (from, _) = lines().filter(|(_, line)| starts_stage(line)).last()?;
     let mut commands = lines()
         .filter(|(place, line)| place.start > from.start && !line.trim_start().starts_with('#'));

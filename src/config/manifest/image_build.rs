@@ -79,6 +79,10 @@ impl Variables {
         let mut variables = Self::default();
         for (name, written) in short_lines(script).filter_map(assignment).take(MOST_ITEMS) {
             let value = match &split_line(&variables.fill_in(written))[..] {
+                // This is the rest of a nested command: `$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)`.
+                [word] if word.contains(UNKNOWN_VALUE) && word.contains(['&', ';', '|']) => {
+                    UNKNOWN_VALUE.to_owned()
+                }
                 [word] if variables.0.get(name).is_none_or(|old| old == word) => word.clone(),
                 _ => UNKNOWN_VALUE.to_owned(),
             };

@@ -185,7 +185,7 @@ pub use service_link::add_callers;
 pub use snippet::is_snippet;
 pub use sql_fault::SqlFault;
 pub use started::{AbsentFile, OldOperator, OwnImage, StartedProcesses};
-pub use submission::{JarJob, JobClient, SubmitCommand};
+pub use submission::{JarJob, JobClient, SubmitCommand, runs_python_behind_exec};
 pub use templated_object::{add_templated_objects, has_templated_object};
 pub use unread_variables::names_of_size;
 pub use unwritable_directory::{

@@ -1,6 +1,7 @@
 //! Commands that submit jobs: in the command of a container, or behind `docker exec` in a script.
 
 use super::called_script::{commands_of, file_name, is_shell, split_line, split_outside_quotes};
+use super::template::contains_any;
 
 /// Words that can stand in front of a program.
 const PREFIXES: [&str; 12] = [
@@ -63,21 +64,11 @@ impl SubmitCommand {
 
     /// What a script or a page runs in one of these containers, with `docker exec` or `docker compose exec`.
     pub fn behind_exec(script: &str, containers: &[String]) -> Vec<Self> {
-        let lines = commands_of(script).filter(|line| line.contains("docker"));
-
-        let mut submissions = Vec::new();
-        for words in lines.flat_map(split_commands) {
-            let behind_exec = words.into_iter().skip_while(|word| word != "exec").skip(1);
-            let command: Vec<String> = behind_exec
-                .skip_while(|word| word.starts_with('-'))
-                .collect();
-            if let Some((container, command)) = command.split_first()
-                && containers.contains(container)
-            {
-                submissions.extend(Self::in_command(command));
-            }
-        }
-        submissions
+        let commands = commands_behind_exec(script, containers);
+        commands
+            .iter()
+            .flat_map(|command| Self::in_command(command))
+            .collect()
     }
 
     fn of(words: &[String]) -> Option<Self> {
@@ -212,6 +203,32 @@ impl SubmitCommand {
             JobClient::Gateway => None,
         }
     }
+}
+
+/// True for `docker exec CONTAINER python job.py` with one of these containers.
+pub fn runs_python_behind_exec(line: &str, containers: &[String]) -> bool {
+    let runs_file = |command: &Vec<String>| matches!(&command[..], [program, file, ..] if program == "python" && file.ends_with(".py"));
+    // The line can fall back to `python3`, or choose other directories for programs.
+    !contains_any(line, &["python3", "PATH="])
+        && commands_behind_exec(line, containers).iter().any(runs_file)
+}
+
+fn commands_behind_exec(script: &str, containers: &[String]) -> Vec<Vec<String>> {
+    let lines = commands_of(script).filter(|line| line.contains("docker"));
+
+    let mut commands = Vec::new();
+    for words in lines.flat_map(split_commands) {
+        let behind_exec = words.into_iter().skip_while(|word| word != "exec").skip(1);
+        let command: Vec<String> = behind_exec
+            .skip_while(|word| word.starts_with('-'))
+            .collect();
+        if let Some((container, command)) = command.split_first()
+            && containers.contains(container)
+        {
+            commands.push(command.to_vec());
+        }
+    }
+    commands
 }
 
 /// The commands in `bash -c LINE`, or else the command itself.
