@@ -44,8 +44,10 @@ impl IgnoreComments {
         let mut instruction_start = None;
         for line in line_spans(text) {
             let line_text = &text[line.start..line.end];
-            let trimmed = line_text.trim_start();
-            let is_comment = trimmed.starts_with('#') || trimmed.starts_with(SQL_MARK);
+            let trimmed = line_text.trim_start_matches('\u{feff}').trim_start();
+            let is_comment = trimmed.starts_with('#')
+                || trimmed.starts_with("-- ")
+                || trimmed.starts_with("--fctl");
             let has_content = !trimmed.is_empty() && !is_comment;
 
             if let Some(parsed) = parse(line_text) {
@@ -124,9 +126,6 @@ const LONG_INSTRUCTIONS: [&str; 4] = ["ADD ", "COPY ", "ENV ", "RUN "];
 
 const MARK: &str = "fctl:";
 
-/// The same in a comment of SQL.
-const SQL_MARK: &str = "-- fctl:";
-
 /// A comment as it stands in its line.
 #[derive(Debug, PartialEq, Eq)]
 struct ParsedComment<'a> {
@@ -142,14 +141,11 @@ fn parse(line: &str) -> Option<ParsedComment<'_>> {
     if !line.contains(MARK) {
         return None;
     }
-    let hashes = line.match_indices('#').map(|(at, _)| at);
-    let (start, order) = hashes
-        .filter_map(|at| Some((at, line[at + 1..].trim_start().strip_prefix(MARK)?)))
-        .next()
-        .or_else(|| {
-            line.split_once(SQL_MARK)
-                .map(|(before, order)| (before.len(), order))
-        })?;
+    // A comment of SQL begins with two dashes.
+    let mut signs = line.match_indices('#').chain(line.match_indices("--"));
+    let (start, order) = signs.find_map(|(at, sign)| {
+        Some((at, line[at + sign.len()..].trim_start().strip_prefix(MARK)?))
+    })?;
 
     let after_ignore = order.trim_start().strip_prefix("ignore")?;
     let after_file = after_ignore.strip_prefix("-file");

@@ -14,13 +14,6 @@ pub enum JobLanguage {
     Sql,
 }
 
-#[derive(Debug)]
-pub struct CheckedJob {
-    pub faults: Vec<ContainerFault>,
-    /// What was not checked, and why.
-    pub gap: Option<&'static str>,
-}
-
 impl JobLanguage {
     pub fn of_name(file_name: &str) -> Option<Self> {
         match file_name.rsplit_once('.')? {
@@ -45,33 +38,22 @@ impl JobLanguage {
     }
 
     /// A fault must hold in all `versions`. These are empty for a version that fctl does not know.
-    pub fn check(self, text: &str, versions: &[Version]) -> CheckedJob {
+    pub fn find_faults(self, text: &str, versions: &[Version]) -> Vec<ContainerFault> {
         let python = match self {
-            Self::Python => pyflink::check_script(text, versions),
-            Self::Sql => pyflink::CheckedScript::default(),
+            Self::Python => pyflink::find_faults(text, versions),
+            Self::Sql => Vec::new(),
         };
         let of_python = python
-            .faults
             .into_iter()
             .map(|(place, fault)| ContainerFault::new(FaultKind::Python(fault), place));
         let of_sql = syntax_faults(&self.statements(text), versions)
             .into_iter()
             .map(|(place, fault)| ContainerFault::new(FaultKind::Sql(fault), place));
-
-        let gap = match (self, versions) {
-            (Self::Sql, []) => Some("not checked: fctl does not know its Flink version"),
-            (_, []) => Some("imports and SQL not checked: fctl does not know its Flink version"),
-            _ => python
-                .is_cut
-                .then_some("checked only in part: it exceeds a limit in fctl explain MA032"),
-        };
-        CheckedJob {
-            faults: merge_same(of_python.chain(of_sql).collect()),
-            gap,
-        }
+        merge_same(of_python.chain(of_sql).collect())
     }
 
-    /// The sorted places that a report hides. Of SQL, it shows only the names and signs in the statements for Flink.
+    /// The sorted places that a report hides. Of SQL, it shows only the names and signs in the
+    /// statements for Flink.
     pub fn possible_secrets(self, text: &str) -> Vec<Span> {
         let statements = self.statements(text);
         let mut harmless: Vec<Span> = statements

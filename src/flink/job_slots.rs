@@ -64,8 +64,9 @@ impl StreamingJobs {
     }
 }
 
-/// Replaces the constant in Python's `set_parallelism(WORKERS)` by its number. `None` unless the code
-/// assigns the constant once. `keeps_default` gets the name and the default of an environment variable.
+/// Replaces the constant in Python's `set_parallelism(WORKERS)` by its number. `None` unless the
+/// code assigns the constant once. `keeps_default` gets the name and the default of an environment
+/// variable.
 pub fn with_parallelism_number(
     code: &str,
     keeps_default: impl Fn(&str, &str) -> bool,

@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 
 type Release = [u32; 3];
 
-/// Releases of `apache-flink`, a package, and its first version that they exclude. The source is the metadata of their
-/// wheels, and that of the newest `apache-beam` that they accept.
+/// Releases of `apache-flink`, a package, and its first version that they exclude. The source is
+/// the metadata of their wheels, and that of the newest `apache-beam` that they accept.
 const LIMITS: [(RangeInclusive<Release>, &str, &str); 10] = [
     ([1, 16, 0]..=[1, 17, 1], "fastavro", "1.4.8"),
     ([1, 16, 0]..=[1, 17, 1], "numpy", "1.22"),
@@ -19,8 +19,8 @@ const LIMITS: [(RangeInclusive<Release>, &str, &str); 10] = [
     ([2, 0, 0]..=[2, 3, 0], "pyarrow", "17"),
 ];
 
-/// The limits that the requirements exceed, such as `numpy<1.25`. `requirement_of` returns a text such as `==1.26.4` for
-/// a package.
+/// The limits that the requirements exceed, such as `numpy<1.25`. `requirement_of` returns a text
+/// such as `==1.26.4` for a package.
 pub fn exceeded_limits(requirement_of: impl Fn(&str) -> Option<String>) -> Vec<String> {
     let Some(pyflink) =
         requirement_of("apache-flink").and_then(|text| release(text.strip_prefix("==")?))

@@ -140,9 +140,7 @@ pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (Stri
             missing_dockerfile_text(similar_name.as_deref()),
         ),
         ImageFault::MissingCopy { source } => (
-            format!(
-                "the Dockerfile copies {source}, which does not exist: {program} cannot build the image"
-            ),
+            format!("the Dockerfile copies {source}, which does not exist: {program} cannot build the image"),
             "add the file; or correct the path, which begins in the directory `context` and cannot leave it"
                 .to_owned(),
         ),
@@ -155,9 +153,7 @@ pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (Stri
             "end the line behind its target, or delete it if the source does not exist".to_owned(),
         ),
         ImageFault::ExistingUser { program: command } => (
-            format!(
-                "the Dockerfile adds flink with {command}, but Flink's image has this name already: {program} cannot build the image"
-            ),
+            format!("the Dockerfile adds flink with {command}, but Flink's image has this name already: {program} cannot build the image"),
             "delete the commands that add the user and the group flink".to_owned(),
         ),
         ImageFault::MissingPip => (

@@ -24,11 +24,11 @@ Each `.py` file that imports from PyFlink, if you name it or `--recursive` finds
 - A window gets a `Duration`, or a watermark strategy gets a `Time`.
 
 `--flink-version` or `fctl.toml` chooses the version of PyFlink. Otherwise, an import must fail in every version that the
-project's images, requirements, POMs, scripts and pages name. If they leave it open, it must fail in all versions. With a version that
-fctl does not know, imports are not checked, and the last line says so.
+project's images, requirements, scripts and pages name. If they leave it open, it must fail in all versions. With a version that
+fctl does not know, imports are not checked, and an info says so.
 
 fctl does not run the file, follows no value into another file, and does not check whether anything submits the job. It reads the
-first 5,000 statements, 1,000 words and signs of each, 200 imported names, 50 calls of each kind, and 50 methods. The last line
+first 5,000 statements, 1,000 words and signs of each, 200 imported names, 50 calls of each kind, and 50 methods. An info
 names a file that has more. A search leaves out tests, old copies, installed packages and files above 512 KiB.
 
 ## Why it matters
@@ -54,8 +54,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         if let FaultKind::Python(python) = &fault.kind {
             let (message, help) = texts(python);
+            let severity = match python {
+                PythonFault::UnknownVersion | PythonFault::TooLong => Severity::Info,
+                _ => Severity::Warning,
+            };
             findings
-                .at(Severity::Warning, fault.place, message)
+                .at(severity, fault.place, message)
                 .also(fault.other_places.iter().copied(), "the same here")
                 .help(help);
         }
@@ -102,6 +106,14 @@ fn texts(fault: &PythonFault) -> (String, String) {
             "the context of PyFlink has no `collect`: this call fails",
             YIELD_HELP,
         ),
+        PythonFault::UnknownVersion => (
+            "the imports were not checked: the job may be for a Flink that fctl does not know",
+            VERSION_HELP,
+        ),
+        PythonFault::TooLong => (
+            "the job was checked only in part: it is too long",
+            "split the file; fctl explain MA032 names the limits",
+        ),
         PythonFault::ReturnedString => (
             "PyFlink takes this string for a sequence of results: each character becomes a record",
             YIELD_HELP,
@@ -109,6 +121,9 @@ fn texts(fault: &PythonFault) -> (String, String) {
     };
     (message.to_owned(), help.to_owned())
 }
+
+pub(super) const VERSION_HELP: &str =
+    "to check it for a version that fctl knows, name that with --flink-version";
 
 const SOURCE_HELP: &str = "use a connector, and let a separate program write to it; a few records can also come from a `flat_map` behind `env.from_collection([0])`";
 

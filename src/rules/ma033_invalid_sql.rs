@@ -1,5 +1,6 @@
 //! MA033: Flink cannot parse a statement of a job.
 
+use super::ma032_failing_python_job::VERSION_HELP;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{FaultKind, SqlFault};
 use crate::report::Severity;
@@ -18,8 +19,11 @@ Each `.sql` file and the strings of each job for PyFlink, if you name the file o
 - An `INSERT` or a view has a reserved word behind `AS`. It must read a table of the same file for Kafka, Kinesis, Pulsar or
   generated data. Other statements can be meant for a database.
 
-The rule finds only these mistakes. It does not join strings, and does not read Java. The Flink version and the files that a
-search leaves out are the same as for MA032. In SQL, an ignore comment is written as `-- fctl: ignore[MA033]`.
+The rule finds only these mistakes, at up to 50 places each. It does not read Java, tables with unpaired brackets or quotes, and
+strings of Python that are joined or have escaped quotes. The Flink version and the files that a search leaves out are the same
+as for MA032.
+
+All uses of one word in a file are one finding. To ignore it, write `-- fctl: ignore[MA033]` in or above the first marked line.
 
 ## Why it matters
 The job ends with `SQL parse failed` before it starts. Flink reserves many usual names, such as `timestamp`, `value`, `user` and
@@ -46,34 +50,35 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
 
-        let (cause, help) = match mistake {
-            SqlFault::ReservedWords(words) => (
-                &*reserved_text(words),
-                "write such a name in backticks, here and wherever a query, a key or a watermark uses it",
-            ),
-            SqlFault::MissingComma => (
-                "this entry lacks a comma before it",
-                "add a comma behind the previous column or option",
-            ),
-            SqlFault::LastComma => ("a comma ends this list", "delete the comma"),
+        let severity = if *mistake == SqlFault::UnknownVersion {
+            Severity::Info
+        } else {
+            Severity::Warning
         };
+        let (message, help) = message_and_help(mistake);
         findings
-            .at(
-                Severity::Warning,
-                fault.place,
-                format!("{cause}: Flink refuses the statement"),
-            )
+            .at(severity, fault.place, message)
             .also(fault.other_places.iter().copied(), "the same here")
             .help(help);
     }
 }
 
-/// "`date` and `time` are reserved words"
-fn reserved_text(words: &[String]) -> String {
-    match words {
-        [others @ .., last] if !others.is_empty() => {
-            format!("`{}` and `{last}` are reserved words", others.join("`, `"))
-        }
-        _ => format!("`{}` is a reserved word", words.concat()),
+fn message_and_help(fault: &SqlFault) -> (String, &'static str) {
+    let refused = |cause: &str| format!("{cause}: Flink refuses the statement");
+    match fault {
+        SqlFault::ReservedWord(word) => (
+            refused(&format!("`{word}` is a reserved word")),
+            "write the name in backticks, here and wherever a query, a key or a watermark uses it",
+        ),
+        SqlFault::MissingComma => (
+            refused("this entry lacks a comma before it"),
+            "add a comma behind the previous column or option",
+        ),
+        SqlFault::LastComma => (refused("a comma ends this list"), "delete the comma"),
+        SqlFault::UnknownVersion => (
+            "the SQL was not checked: the job may be for a Flink that fctl does not know"
+                .to_owned(),
+            VERSION_HELP,
+        ),
     }
 }

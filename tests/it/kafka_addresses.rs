@@ -129,3 +129,29 @@ fn an_old_broker_can_advertise_a_host_name() {
     assert_eq!(with("wurstmeister", "kafka"), "");
     assert_eq!(with("apache", "localhost"), "");
 }
+
+#[test]
+fn a_mounted_target_has_the_jobs_of_its_module() {
+    let job =
+        "import org.apache.flink.connector.kafka.*;\nsource.setBootstrapServers(\"kafka:9092\");\n";
+    let with_mount = |source: &str| {
+        let compose = compose("").replace("./job.py:/job.py", &format!("{source}:/jobs"));
+        help(
+            "MA028",
+            &[
+                ("compose.yaml", &compose),
+                ("orders/src/main/java/Orders.java", job),
+                (
+                    "other.yaml",
+                    "kind: Service\nmetadata: {name: taskmanager}\n",
+                ),
+            ],
+        )
+    };
+
+    assert_eq!(
+        with_mount("./orders/target"),
+        "write kafka:29092 in the job"
+    );
+    assert_eq!(with_mount("./bills/target"), "");
+}

@@ -378,8 +378,7 @@ fn a_job_that_ends_anywhere_is_read() {
         let text = wrong.replace("words", "wörter");
         let counts = text.char_indices().map(|(end, _)| {
             fctl::flink::job_file::JobLanguage::Python
-                .check(&text[..end], &fctl::flink::version::ALL)
-                .faults
+                .find_faults(&text[..end], &fctl::flink::version::ALL)
                 .len()
         });
         assert!(counts.max() >= Some(1), "{}", mistake.code);
@@ -387,18 +386,34 @@ fn a_job_that_ends_anywhere_is_read() {
 }
 
 #[test]
-fn the_last_line_names_what_was_not_checked() {
-    let last_line = |code: &str, arguments: &str| {
+fn an_info_names_what_was_not_checked() {
+    let report = |code: &str, arguments: &str| {
         let directory = repository(&[("a.py", &format!("{START}{code}"))]);
-        let output = fctl(arguments.split(' '))
+        fctl(arguments.split(' '))
             .dir(directory.path())
             .run()
-            .stdout;
-        output.lines().last().expect("a line").to_owned()
+            .stdout
     };
 
-    expect!["no findings in 1 file, left out: a.py (imports and SQL not checked: fctl does not know its Flink version)"].assert_eq(&last_line("", "validate a.py --flink-version 2.4"));
-    expect!["no Flink configuration found, left out: ./a.py (imports and SQL not checked: fctl does not know its Flink version)"].assert_eq(&last_line("", "validate -r . --flink-version 2.4"));
+    let table = "run(\"CREATE TABLE t (a INT) WITH ('connector' = 'kafka')\")";
+    expect![[r#"
+        a.py (job)
+
+          info [MA032] the imports were not checked: the job may be for a Flink that fctl does not know
+               (line 5)
+               help: to check it for a version that fctl knows, name that with --flink-version
+          info [MA033] the SQL was not checked: the job may be for a Flink that fctl does not know (line 28)
+               help: to check it for a version that fctl knows, name that with --flink-version
+
+        2 info in 1 file; fctl explain MA032 tells more; -v shows the info in full
+    "#]].assert_eq(&report(table, "validate a.py --flink-version 2.4"));
+    expect![[r#"
+        a.py:5:1: note: the imports were not checked: the job may be for a Flink that fctl does not know [MA032]
+        a.py:28:6: note: the SQL was not checked: the job may be for a Flink that fctl does not know [MA033]
+    "#]].assert_eq(&report(
+        table,
+        "validate -r . --flink-version 2.4 --format concise",
+    ));
     for (code, count) in [
         ("pass\n", 5_001),
         ("1,", 501),
@@ -406,9 +421,9 @@ fn the_last_line_names_what_was_not_checked() {
         ("a.sink_to(b)\n", 51),
         ("def flat_map(): pass\n", 51),
     ] {
-        assert_eq!(last_line(code, "validate a.py"), "no findings in 1 file");
+        assert!(report(code, "validate a.py").ends_with("no findings in 1 file\n"));
         assert!(
-            last_line(&code.repeat(count), "validate a.py").contains("checked only in part"),
+            report(&code.repeat(count), "validate a.py").contains("checked only in part"),
             "{code}"
         );
     }

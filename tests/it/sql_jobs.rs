@@ -1,4 +1,5 @@
-//! Statements that Flink SQL refuses (MA033). `tests/oracle/sql.rs` gives the same mistakes to Flink.
+//! Statements that Flink SQL refuses (MA033). `tests/oracle/sql.rs` gives the same mistakes to
+//! Flink.
 
 use crate::given_files::repository;
 use crate::plain_pods::findings;
@@ -39,21 +40,22 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
     all.dedup();
     expect![[r#"
         warning MA033: `timestamp` is a reserved word: Flink refuses the statement
-          write such a name in backticks, here and wherever a query, a key or a watermark uses it
-        warning MA033: `Date` and `user` are reserved words: Flink refuses the statement
-          write such a name in backticks, here and wherever a query, a key or a watermark uses it
+          write the name in backticks, here and wherever a query, a key or a watermark uses it
+        warning MA033: `user` is a reserved word: Flink refuses the statement
+          write the name in backticks, here and wherever a query, a key or a watermark uses it
         warning MA033: `language` is a reserved word: Flink refuses the statement
-          write such a name in backticks, here and wherever a query, a key or a watermark uses it
+          write the name in backticks, here and wherever a query, a key or a watermark uses it
         warning MA033: `day` is a reserved word: Flink refuses the statement
-          write such a name in backticks, here and wherever a query, a key or a watermark uses it
+          write the name in backticks, here and wherever a query, a key or a watermark uses it
         warning MA033: this entry lacks a comma before it: Flink refuses the statement
           add a comma behind the previous column or option
         warning MA033: a comma ends this list: Flink refuses the statement
           delete the comma
         warning MA033: `count` is a reserved word: Flink refuses the statement
-          write such a name in backticks, here and wherever a query, a key or a watermark uses it
+          write the name in backticks, here and wherever a query, a key or a watermark uses it
         warning MA033: `value` is a reserved word: Flink refuses the statement
-          write such a name in backticks, here and wherever a query, a key or a watermark uses it"#]].assert_eq(&all.join("\n"));
+          write the name in backticks, here and wherever a query, a key or a watermark uses it"#]]
+    .assert_eq(&all.join("\n"));
 }
 
 #[test]
@@ -65,6 +67,8 @@ fn statements_that_can_work_have_no_finding() {
         "CREATE TABLE t (date DATE)\nCREATE TABLE u (a INT) WITH ('connector' = 'jdbc')\nCREATE VIEW v AS SELECT a AS day FROM u",
         "CREATE TABLE t (a INT {more} b INT, {prefix}date DATE, %s) WITH ('connector' = 'kafka', ${LOGIN})",
         "CREATE TABLE t (a INT -- , date DATE\n) WITH ('connector' = 'kafka')",
+        "CREATE TABLE t (a AS JSON_VALUE(b, f(c) RETURNING INTEGER) /*/ , value INT */) WITH ('connector' = 'kafka')",
+        "CREATE TABLE t (a INT, -- id\\n b INT\n) WITH ('connector' = 'kafka',\n#{login}\n)",
         "INSERT INTO t SELECT * FROM clicks MATCH_RECOGNIZE (PATTERN (A B) DEFINE A AS TRUE, B AS a > 1)",
     ] {
         assert_eq!(check_statement(statement), "", "{statement}");
@@ -83,11 +87,7 @@ fn a_word_must_be_reserved_in_all_versions_of_the_project() {
     assert!(check(&[job, image]).contains("MA033"));
     assert_eq!(check(&[job]), "");
     assert_eq!(
-        check(&[
-            job,
-            image,
-            ("pom.xml", "<flink.version>1.18.1</flink.version>")
-        ]),
+        check(&[job, image, ("README.md", "Runs on Flink 1.18.")]),
         ""
     );
 }
@@ -109,9 +109,9 @@ fn a_report_shows_only_names_and_signs() {
          1 │ ******
          2 │ CREATE TABLE t (date DATE, a AS f(******, ******, ******)) ******
            ·                 ────
-         3 │ WITH ('connector' = ******, 'password' = ******, 'a' = ******)******
+         3 │ WITH ('connector' = ******, 'password' = ******, 'a' = ******); ******
            ╰────
-          help: write such a name in backticks, here and wherever a query, a key or a watermark uses it
+          help: write the name in backticks, here and wherever a query, a key or a watermark uses it
 
         1 warning in 1 file; fctl explain MA033 tells more
         a.py (job)
@@ -121,12 +121,13 @@ fn a_report_shows_only_names_and_signs() {
          2 │ run(******
          3 │ CREATE TABLE t (date DATE, a AS f(******, ******, ******)) ******
            ·                 ────
-         4 │ WITH ('connector' = ******, 'password' = ******, 'a' = ******)******, ******)
+         4 │ WITH ('connector' = ******, 'password' = ******, 'a' = ******); ******, ******)
            ╰────
-          help: write such a name in backticks, here and wherever a query, a key or a watermark uses it
+          help: write the name in backticks, here and wherever a query, a key or a watermark uses it
 
         1 warning in 1 file; fctl explain MA033 tells more
-    "#]].assert_eq(&reports);
+    "#]]
+    .assert_eq(&reports);
 }
 
 #[test]
@@ -134,6 +135,7 @@ fn a_comment_of_sql_ignores_a_finding() {
     let wrong = CLICKS.replace("(a", "(date");
     for text in [
         format!("-- fctl: ignore[MA033]\n{wrong}"),
+        format!("\u{feff}--fctl: ignore[MA033]\n-- a reason\n{wrong}"),
         format!("{wrong} -- fctl: ignore[MA033]"),
     ] {
         assert_eq!(
@@ -150,4 +152,47 @@ fn a_file_that_ends_anywhere_has_sorted_secrets() {
         let places = JobLanguage::Sql.possible_secrets(&text[..end]);
         assert!(places.is_sorted_by(|first, next| first.end <= next.start));
     }
+}
+
+#[test]
+fn an_ignored_word_hides_no_other_word() {
+    let table = CLICKS.replace("(a", "(date DATE, -- fctl: ignore[MA033]\nset");
+    expect![[r#"
+        warning MA033: `set` is a reserved word: Flink refuses the statement
+          write the name in backticks, here and wherever a query, a key or a watermark uses it"#]]
+    .assert_eq(&check_statement(&table));
+}
+
+#[test]
+fn a_stray_quote_reveals_no_password() {
+    for value in [
+        "'{os.getenv('KEY', 'h7Kq2')}'",
+        "'O'Brien'",
+        "'open",
+        "'a\\' h7Kq2'",
+    ] {
+        let text = format!(
+            "{CLICKS};\nINSERT INTO o SELECT a AS value FROM clicks WHERE n = {value};\nSET 'a' = 'b h7Kq2 c';"
+        );
+        let output = report("a.sql", &text);
+        assert!(
+            output.contains("AS value") && !output.contains("Kq2"),
+            "{output}"
+        );
+    }
+}
+
+#[test]
+fn a_file_without_a_table_is_refused() {
+    let directory = repository(&[("a.sql", "SELECT 1;")]);
+    expect![[r#"
+        error: a.sql: found no complete `CREATE TABLE` with a common 'connector' of Flink
+          = help: name a file with such a table, in UTF-8 and with paired brackets and quotes
+    "#]]
+    .assert_eq(
+        &fctl(["validate", "a.sql"])
+            .dir(directory.path())
+            .run()
+            .stderr,
+    );
 }

@@ -1,4 +1,5 @@
-//! Compares MA033 with the parser of each Flink version. `UPDATE_EXPECT=1` writes the table of reserved words.
+//! Compares MA033 with the parser of each Flink version. `UPDATE_EXPECT=1` writes the table of
+//! reserved words.
 
 use crate::jars::class_path;
 use crate::{ALL, ask, minor};

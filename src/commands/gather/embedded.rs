@@ -273,7 +273,7 @@ fn is_of_operator(inner: &EmbeddedConfig) -> bool {
     entries.any(|entry| entry.key.starts_with("kubernetes.operator."))
 }
 
-pub(super) fn not_judged(name: &str, reason: String) -> Error {
+fn not_judged(name: &str, reason: String) -> Error {
     Error::NotJudged {
         path: name.to_owned(),
         reason,

@@ -81,6 +81,7 @@ fn own_jobs<'a>(
         services
             .iter()
             .flat_map(|service| given_paths(service))
+            .map(|path| module_of_output(&path).to_owned())
             .collect()
     } else {
         vec![project.to_owned()]
@@ -92,6 +93,16 @@ fn own_jobs<'a>(
             .filter_map(|place| job.strip_prefix(place).ok());
         below.any(|below| below.iter().all(|name| name != "tests"))
     })
+}
+
+/// `orders` for `orders/target/orders.jar`, because that jar has the code of the module. Other
+/// paths stay.
+fn module_of_output(path: &Path) -> &Path {
+    let output = path
+        .ancestors()
+        .take(2)
+        .find(|level| level.ends_with("target"));
+    output.and_then(Path::parent).unwrap_or(path)
 }
 
 /// False if the image, a variable or a volume can bring options that the repository at `root` does not have.

@@ -11,6 +11,7 @@ use super::project_versions::project_versions;
 use crate::cli::shared::TargetArgs;
 use crate::config::manifest::{Manifest, file_name};
 use crate::config::{Source, decode};
+use crate::error::Error;
 use crate::flink::job_file::JobLanguage;
 use crate::flink::version::{ALL, Version};
 use crate::io::ConfigFile;
@@ -31,6 +32,20 @@ const SKIPPED_DIRECTORIES: [&str; 8] = [
 
 pub(crate) fn is_searched_job(file: &ConfigFile) -> bool {
     file.by_walk && JobLanguage::of_name(&file.given).is_some()
+}
+
+/// Fails if a file has SQL, but nothing that fctl can check.
+pub(super) fn check_sql_has_table(text: &FileText<'_>) -> Result<(), Error> {
+    if JobLanguage::of_name(&text.name) != Some(JobLanguage::Sql)
+        || JobLanguage::of_job(&text.name, text.bytes).is_some()
+    {
+        return Ok(());
+    }
+    Err(Error::NotJudged {
+        path: text.name.clone(),
+        reason: "found no complete `CREATE TABLE` with a common 'connector' of Flink".to_owned(),
+        help: "name a file with such a table, in UTF-8 and with paired brackets and quotes".into(),
+    })
 }
 
 pub(super) fn load(
@@ -55,30 +70,19 @@ pub(super) fn load(
         None if content.contains("# /// script") => ALL.to_vec(),
         None => scope.map_or_else(|| ALL.to_vec(), |scope| versions_in(&scope)),
     };
-    let checked = language.check(&content, &versions);
-    if file.by_walk && checked.faults.is_empty() {
-        return Vec::from_iter(
-            checked
-                .gap
-                .map(|gap| Err(embedded::not_judged(&text.name, gap.to_owned()))),
-        );
+    let faults = language.find_faults(&content, &versions);
+    if file.by_walk && faults.is_empty() {
+        return Vec::new();
     }
 
-    let manifest = Manifest::of_job(checked.faults, language.possible_secrets(&content));
-    let mut configs = embedded::assess(
+    let manifest = Manifest::of_job(faults, language.possible_secrets(&content));
+    embedded::assess(
         &Source::new(text.name.as_str(), content),
         manifest,
         file,
         args,
         options,
-    );
-    if let (Some(gap), [Ok(loaded)]) = (checked.gap, &mut configs[..]) {
-        loaded
-            .target
-            .unread
-            .push((text.name.clone(), gap.to_owned()));
-    }
-    configs
+    )
 }
 
 fn versions_in(scope: &ProjectScope) -> Vec<Version> {

@@ -169,7 +169,8 @@ fn start_outside_comments(text: &str, word: &str) -> Option<usize> {
     })
 }
 
-/// Reports the first file with SQL or Python that is meant for Flink, and that needs a jar that is nowhere.
+/// Reports the first file with SQL or Python that is meant for Flink, and that needs a jar that is
+/// nowhere.
 fn unmet_needs(
     file: &ConfigFile,
     of_flink: &[&DescribedContainer],

@@ -84,7 +84,8 @@ pub(super) fn too_few_slots(
     )
 }
 
-/// True if a service submits `file` to the cluster when it starts, and can mean none of the other `files`.
+/// True if a service submits `file` to the cluster when it starts, and can mean none of the other
+/// `files`.
 fn is_submitted_at_start(
     file: &JobFile,
     files: &[JobFile],

@@ -25,8 +25,7 @@ const INSTALLED: [&str; 8] = [
 ];
 
 /// The same for a number that may be such a version.
-const MENTIONED: [&str; 6] = [
-    "<flink.version>",
+const MENTIONED: [&str; 5] = [
     "flink",
     "flink-",
     "flink:",
@@ -66,7 +65,7 @@ fn can_name_version(path: &Path) -> bool {
     is_script(path)
         || is_yaml(path)
         || has_extension(path, &["cfg", "in", "tf", "toml", "txt"])
-        || [".env", "Pipfile", "pom.xml", "setup.py"]
+        || [".env", "Pipfile", "setup.py"]
             .iter()
             .any(|name| path.ends_with(name))
 }

@@ -1,5 +1,5 @@
-//! Finds Dockerfiles that install the wrong package for PyFlink, or a version that does not fit their
-//! Python or their other packages.
+//! Finds Dockerfiles that install the wrong package for PyFlink, or a version that does not fit
+//! their Python or their other packages.
 
 use super::containers::{DescribedContainer, read_text};
 use crate::config::dockerfile::BuiltImage;
@@ -100,12 +100,14 @@ pub(super) fn unfitting_version(
     faults.collect::<Option<Vec<_>>>()?.pop()
 }
 
-/// Reports one call of pip with `apache-flink` and a package that is too new for it. A later call would only warn.
+/// Reports one call of pip with `apache-flink` and a package that is too new for it. A later call
+/// would only warn.
 pub(super) fn conflicting_packages(
     container: &DescribedContainer,
     bounds: &Bounds,
 ) -> Option<ImageFault> {
-    /// Texts in steps after which pip can accept a conflict. It does so before version 20.3, which old Pythons bring.
+    /// Texts in steps after which pip can accept a conflict. It does so before version 20.3, which
+    /// old Pythons bring.
     const LENIENT_TEXTS: [&str; 8] = [
         "3.7.",
         "3.8.",

@@ -113,7 +113,8 @@ pub(super) fn project_file(
     (is_known && is_near && bounds.contain(&file.host_path)).then_some(file)
 }
 
-/// True if each `working_dir` in the compose file only repeats the `WORKDIR` of the container's image.
+/// True if each `working_dir` in the compose file only repeats the `WORKDIR` of the container's
+/// image.
 fn keeps_working_directory(container: &DescribedContainer) -> bool {
     let of_image = container
         .built_image

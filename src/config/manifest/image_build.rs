@@ -79,7 +79,8 @@ impl Variables {
         let mut variables = Self::default();
         for (name, written) in short_lines(script).filter_map(assignment).take(MOST_ITEMS) {
             let value = match &split_line(&variables.fill_in(written))[..] {
-                // This is the rest of a nested command: `$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)`.
+                // This is the rest of a nested command: `$(cd "$(dirname "${BASH_SOURCE[0]}")" &&
+                // pwd)`.
                 [word] if word.contains(UNKNOWN_VALUE) && word.contains(['&', ';', '|']) => {
                     UNKNOWN_VALUE.to_owned()
                 }

@@ -34,4 +34,8 @@ pub enum PythonFault {
     CollectOfContext,
     /// A method returns a string, where PyFlink expects a sequence of results.
     ReturnedString,
+    /// The imports were not checked.
+    UnknownVersion,
+    /// A limit has kept a part of the file from being checked.
+    TooLong,
 }

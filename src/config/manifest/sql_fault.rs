@@ -2,9 +2,11 @@
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum SqlFault {
-    /// The file uses these words as names, without backticks.
-    ReservedWords(Vec<String>),
+    /// The file uses this word as a name, without backticks.
+    ReservedWord(String),
     MissingComma,
     /// A comma follows the last column or option.
     LastComma,
+    /// The statements were not checked.
+    UnknownVersion,
 }

@@ -189,7 +189,8 @@ impl CommandReader {
         (is_argument && !is_job && !is_of_command && !is_harmless(word)).then_some(0)
     }
 
-    /// Where the secret in `--login=VALUE` or in `-pVALUE` begins. A password can also begin with a dash.
+    /// Where the secret in `--login=VALUE` or in `-pVALUE` begins. A password can also begin with a
+    /// dash.
     fn secret_in_flag(&mut self, word: &str, previous: PreviousWord) -> Option<usize> {
         let name = word.split('=').next().unwrap_or(word);
         let names_class = name == "--job-classname" || name == "-j" && self.expects_class;
@@ -231,10 +232,14 @@ impl CommandReader {
     }
 }
 
-/// True for `--input-topic` and `--s3.bucket`. With other digits or signs, a word can be a password.
+/// True for `--inputTopic` and `--s3.bucket`. With both capitals and digits, a word can be a
+/// password.
 pub fn is_flag_name(word: &str) -> bool {
-    let is_plain = |c: char| c.is_ascii_alphabetic() || "-._".contains(c);
-    word.starts_with('-') && word.replace("s3", "").chars().all(is_plain)
+    let may_have_digits = word.starts_with("--") && !word.contains(char::is_uppercase);
+    let is_plain = |c: char| {
+        c.is_ascii_alphabetic() || "-._".contains(c) || may_have_digits && c.is_ascii_digit()
+    };
+    word.starts_with('-') && word.chars().all(is_plain)
 }
 
 /// True for `-Dkey=value` and `-Xmx1g`.

@@ -17,29 +17,31 @@ use crate::config::manifest::PythonFault;
 use script::Script;
 pub(super) use tokens::possible_secrets;
 
-#[derive(Default)]
-pub(super) struct CheckedScript {
-    /// In the order of the text.
-    pub(super) faults: Vec<(Span, PythonFault)>,
-    /// True if a limit has kept a part of the file from being checked.
-    pub(super) is_cut: bool,
-}
-
 /// An import must fail in all `versions`. These are empty for a version that fctl does not know.
-pub(super) fn check_script(text: &str, versions: &[Version]) -> CheckedScript {
+pub(super) fn find_faults(text: &str, versions: &[Version]) -> Vec<(Span, PythonFault)> {
     let script = Script::read(text);
     let mut faults = imports::failing_imports(&script, versions);
     faults.extend(calls::failing_calls(&script));
     faults.extend(methods::failing_methods(&script));
     faults.extend(durations::wrong_durations(&script));
-    faults.sort_by_key(|(place, _)| *place);
-    CheckedScript {
-        faults,
-        is_cut: script.is_cut.get(),
+
+    let first_import = script.statements_with("pyflink").next();
+    let place = first_import
+        .map(|statement| statement.tokens[0].place())
+        .unwrap_or_default();
+    if versions.is_empty() {
+        faults.push((place, PythonFault::UnknownVersion));
     }
+    if script.is_cut.get() {
+        faults.push((place, PythonFault::TooLong));
+    }
+
+    faults.sort_by_key(|(place, _)| *place);
+    faults
 }
 
-/// The places between the quotes of each string. Docstrings are left out, and so are strings with escaped quotes.
+/// The places between the quotes of each string. Docstrings are left out, and so are strings with
+/// escaped quotes.
 pub(super) fn string_contents(text: &str) -> Vec<Span> {
     let script = Script::read(text);
     // A docstring can have a prefix such as `r`.

@@ -7,19 +7,23 @@ use crate::config::Span;
 use crate::config::manifest::SqlFault;
 use crate::flink::Version;
 
-/// A finding marks at most this many places.
+/// A report marks at most this many places for each kind of mistake.
 const MOST_PLACES: usize = 50;
 
 const TYPES: &str = "bigint binary boolean bytes char date decimal double float int integer map numeric row smallint \
     string time timestamp timestamp_ltz tinyint varbinary varchar";
 
-/// A word must be reserved in all `versions`. Without a version, there are no faults.
+/// A word must be reserved in all `versions`. These are empty for a version that fctl does not
+/// know.
 pub(in crate::flink) fn syntax_faults(
     statements: &[SqlStatement<'_>],
     versions: &[Version],
 ) -> Vec<(Span, SqlFault)> {
     if versions.is_empty() {
-        return Vec::new();
+        let first = statements
+            .first()
+            .and_then(|statement| statement.body.first());
+        return Vec::from_iter(first.map(|token| (token.place, SqlFault::UnknownVersion)));
     }
 
     let mut faults = reserved_names(statements, versions);
@@ -33,7 +37,6 @@ pub(in crate::flink) fn syntax_faults(
     faults
 }
 
-/// All places get the same fault, so that they become one finding.
 fn reserved_names(statements: &[SqlStatement<'_>], versions: &[Version]) -> Vec<(Span, SqlFault)> {
     let mut names: Vec<_> = statements.iter().flat_map(new_names).collect();
     names.retain(|name| {
@@ -44,15 +47,14 @@ fn reserved_names(statements: &[SqlStatement<'_>], versions: &[Version]) -> Vec<
     names.sort_by_key(|name| name.place);
     names.truncate(MOST_PLACES);
 
-    let mut words: Vec<String> = Vec::new();
-    for name in &names {
-        if !words.iter().any(|word| name.is(word)) {
-            words.push(name.text.to_owned());
-        }
-    }
     names
         .iter()
-        .map(|name| (name.place, SqlFault::ReservedWords(words.clone())))
+        .map(|name| {
+            (
+                name.place,
+                SqlFault::ReservedWord(name.text.to_ascii_lowercase()),
+            )
+        })
         .collect()
 }
 
@@ -83,7 +85,12 @@ fn starts_type(first: SqlToken<'_>, second: SqlToken<'_>) -> bool {
 
 /// The columns and options that follow another one without a comma.
 fn missing_commas<'a>(table: &SqlStatement<'a>) -> impl Iterator<Item = SqlToken<'a>> {
-    let columns = table.body.windows(4).filter(|near| {
+    let in_list = table
+        .body
+        .windows(4)
+        .zip(depths(&table.body))
+        .filter_map(|(near, depth)| (depth == 1).then_some(near));
+    let columns = in_list.filter(|near| {
         let follows_column = near[0].is(TYPES) || near[0].is(")");
         let is_name =
             near[1].is_name() && !near[1].is(TYPES) && reserving_versions(near[1].text).is_empty();

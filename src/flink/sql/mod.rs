@@ -1,5 +1,5 @@
-//! Finds common mistakes in the syntax of Flink SQL. This is no complete parser: jobs have placeholders
-//! in their statements, and each Flink version has another grammar.
+//! Finds common mistakes in the syntax of Flink SQL. This is no complete parser: jobs have
+//! placeholders in their statements, and each Flink version has another grammar.
 //!
 //! Not here: which parts of a file are SQL, which `job_file` decides.
 

@@ -1,4 +1,5 @@
-//! The words that need backticks as names. `tests/oracle/sql.rs` gets them from the parser of each Flink version.
+//! The words that need backticks as names. `tests/oracle/sql.rs` gets them from the parser of each
+//! Flink version.
 
 use crate::flink::Version;
 use std::collections::HashMap;

@@ -9,7 +9,7 @@ const STREAM_CONNECTORS: &str = "'datagen' 'faker' 'kafka' 'kinesis' 'pulsar' 'u
 
 /// Other engines have the same syntax for options, so the connector must be one of Flink.
 const OTHER_CONNECTORS: &str = "'blackhole' 'clickhouse' 'doris' 'elasticsearch-6' 'elasticsearch-7' 'filesystem' \
-    'hudi' 'iceberg' 'jdbc' 'mongodb' 'opensearch' 'paimon' 'print' 'starrocks'";
+    'hbase-1.4' 'hbase-2.2' 'hudi' 'iceberg' 'jdbc' 'mongodb' 'opensearch' 'paimon' 'print' 'starrocks'";
 
 pub(in crate::flink) struct SqlStatement<'a> {
     /// All tokens of a query. For a table, those up to the end of its columns.
@@ -60,9 +60,14 @@ impl<'a> SqlStatement<'a> {
     pub(in crate::flink) fn harmless_places(&self) -> impl Iterator<Item = Span> {
         let is_short =
             |token: &SqlToken<'_>| token.text.len() <= 2 && !token.text.starts_with(['\'', '"']);
+        let certain = self
+            .body
+            .windows(2)
+            .position(|pair| may_end_early(pair[0], pair[1]));
         let of_body = self
             .body
             .iter()
+            .take(certain.unwrap_or(usize::MAX))
             .filter(move |token| token.is_name() || is_short(token));
 
         let is_key = |text: &str| {
@@ -83,16 +88,16 @@ impl<'a> SqlStatement<'a> {
     }
 }
 
-/// The tables with a connector, and each `INSERT` and view that reads a stream among them. `parts` are the places of SQL.
+/// The tables with a connector, and each `INSERT` and view that reads a stream among them. `parts`
+/// are the places of SQL.
 pub(in crate::flink) fn flink_statements<'a>(
     file: &'a str,
     parts: &[Span],
 ) -> Vec<SqlStatement<'a>> {
     let parts: Vec<_> = parts.iter().map(|part| tokens(file, *part)).collect();
-    // People who paste statements one by one leave out the semicolons.
-    let all = parts.iter().flat_map(|part| {
-        part.chunk_by(|previous, next| !previous.is(";") && !next.is("alter create insert set"))
-    });
+    let all = parts
+        .iter()
+        .flat_map(|part| part.chunk_by(continues_statement));
     let mut statements: Vec<_> = all.clone().filter_map(SqlStatement::table).collect();
 
     let streams: HashSet<&str> = statements
@@ -110,6 +115,20 @@ pub(in crate::flink) fn flink_statements<'a>(
         options: Vec::new(),
     }));
     statements
+}
+
+/// True if the last quote of a token may not end its string, as in `'O'Brien'` and `'{get('a')}'`.
+/// The contents of later strings then look like names.
+fn may_end_early(token: SqlToken<'_>, next: SqlToken<'_>) -> bool {
+    let touches_next = token.place.end == next.place.start && !next.is(") , ; ]");
+    let has_open_field = token.text.rfind('{') > token.text.rfind('}');
+    token.text.starts_with(['\'', '"', '`'])
+        && (token.text.contains(['\n', '\\']) || has_open_field || touches_next && !token.is_name())
+}
+
+/// People who paste statements one by one leave out the semicolons.
+fn continues_statement(previous: &SqlToken<'_>, next: &SqlToken<'_>) -> bool {
+    previous.is("( , <") || !previous.is(";") && !next.is("alter create insert set")
 }
 
 /// `kind` is `table` or `view`.

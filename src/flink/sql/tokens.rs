@@ -47,13 +47,15 @@ pub(super) fn tokens(file: &str, part: Span) -> Vec<SqlToken<'_>> {
     all
 }
 
-/// The length of the comment or space at the start. In a string of Python, a backslash can write a space.
+/// The length of the comment or space at the start. In a string of Python, a backslash can write a
+/// space.
 fn skipped_length(text: &str, first: char) -> Option<usize> {
     let starts_with = |signs: &[&str]| text.get(..2).is_some_and(|start| signs.contains(&start));
-    if first == '#' || starts_with(&["--", "//"]) {
-        Some(length_with(text, "\n"))
+    if starts_with(&["--", "//"]) {
+        // In Python, `\n` ends the comment. Such a line becomes a token that fits no mistake.
+        Some(length_with(text, "\n")).filter(|length| !text[..*length].contains("\\n"))
     } else if starts_with(&["/*"]) {
-        Some(length_with(text, "*/"))
+        Some(1 + length_with(&text[1..], "*/"))
     } else if starts_with(&["\\n", "\\t", "\\\n", "\\\r"]) {
         Some(2)
     } else {
@@ -72,6 +74,8 @@ fn token_length(text: &str, first: char) -> usize {
             }
             length
         }
+        // `#` begins the comment or the placeholder of a template.
+        _ if ["#", "--", "//"].iter().any(|sign| text.starts_with(sign)) => length_with(text, "\n"),
         '{' => length_with(text, "}"),
         _ if is_of_word(first) => text.find(|c| !is_of_word(c)).unwrap_or(text.len()),
         _ => first.len_utf8(),
