@@ -21,7 +21,8 @@ Compose files that start Flink:
 - `ports`, `volumes`, `environment` or a similar key is empty, or has a single value instead of a list.
 - An entry in the map of `depends_on` is empty.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
-  `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`.
+  `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a directory above can use
+  the names of other files.
 - A variable is written as for Spring or a shell, such as `${PORT:8081}`, or has a blank in front of its `=`.
 - `container_name` is set for a service with several containers, or for two services. If a script or a page asks for several
   TaskManagers with `--scale`, the finding is a warning.
@@ -194,6 +195,8 @@ fn undefined_message_and_help(
     );
     let help = if section == "services" {
         format!("add the service {name}, or remove its name here")
+    } else if section == "volumes" && name.contains('/') {
+        format!("write ./{name}: without the dot, Compose takes the path for the name of a volume")
     } else {
         format!("add {name} below `{section}:` at the end of the file")
     };

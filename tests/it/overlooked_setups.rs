@@ -338,3 +338,36 @@ fn a_job_belongs_to_the_cluster_that_mounts_it() {
     assert!(is_reported("'./state:/state'"));
     assert!(!is_reported("'./state:/state', './jobs:/jobs'"));
 }
+
+#[test]
+fn an_included_file_can_use_the_networks_of_others() {
+    let flink = services("image: flink:1.20.1\nnetworks: [back]");
+    let with_root = |root| {
+        findings(&[
+            ("compose.yaml", root),
+            ("net/a.yaml", "networks: {back: {}}\n"),
+            ("apps/flink/compose.yaml", &flink),
+        ])
+    };
+
+    assert_eq!(
+        with_root("include:\n- net/a.yaml\n- ./apps/flink/compose.yaml\n"),
+        ""
+    );
+    assert!(with_root("include:\n- net/a.yaml\n# - apps/flink/compose.yaml\n").contains("MA020"));
+}
+
+#[test]
+fn a_relative_path_of_a_volume_needs_its_dot() {
+    let with_source = |source| {
+        findings(&[(
+            "compose.yaml",
+            &services(&format!("image: flink:1.20.1\nvolumes: ['{source}:/in']")),
+        )])
+    };
+
+    expect![[r#"
+        error MA020: jobmanager uses the volume data/in, which does not exist: Docker Compose refuses the file
+          write ./data/in: without the dot, Compose takes the path for the name of a volume"#]].assert_eq(&with_source("data/in"));
+    assert_eq!(with_source("./data/in"), "");
+}

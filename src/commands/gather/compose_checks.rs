@@ -5,8 +5,8 @@ use super::env_file::published_secret;
 use super::failing_build::{check_builds, other_version};
 use super::file_text::FileText;
 use super::files_around::{
-    any_file_around, is_created_by_docker, is_never_created, is_script, is_used_alone, is_yaml,
-    may_be_merged,
+    any_file_around, is_created_by_docker, is_included_from_above, is_never_created, is_script,
+    is_used_alone, is_yaml, may_be_merged,
 };
 use super::job_checks::find_job_fault;
 use super::job_code::JobCode;
@@ -558,5 +558,7 @@ fn is_defined_elsewhere(path: &Path, name: &str, bounds: &Bounds) -> bool {
         })
     };
     let is_other_yaml = |other: &Path| other != path && is_yaml(other);
-    file_name.contains("override") || any_file_around(path, bounds, is_other_yaml, defines_name)
+    file_name.contains("override")
+        || any_file_around(path, bounds, is_other_yaml, defines_name)
+        || is_included_from_above(path, bounds)
 }

@@ -204,6 +204,32 @@ pub(super) fn may_be_merged(path: &Path, bounds: &Bounds) -> bool {
         || any_file_around(path, bounds, can_merge, merges_it)
 }
 
+/// True if a compose file in one of the directories above a file has it in its `include`.
+pub(super) fn is_included_from_above(path: &Path, bounds: &Bounds) -> bool {
+    const MOST_LEVELS: usize = 5;
+
+    let levels = path.ancestors().skip(2).take(MOST_LEVELS);
+    levels
+        .filter(|level| bounds.contain_real_path(level))
+        .any(|level| {
+            let relative = path.strip_prefix(level).unwrap_or(path).to_string_lossy();
+            let includes_it = |text: String| {
+                let mut lines = text
+                    .lines()
+                    .skip_while(|line| !line.starts_with("include:"));
+                lines.any(|line| line.contains(&*relative) && !line.trim_start().starts_with('#'))
+            };
+
+            let files = ProjectFiles::directly_in(level).files;
+            files
+                .iter()
+                .filter(|other| is_yaml(other))
+                .take(MOST_FILES)
+                .filter_map(|other| read_text(other))
+                .any(includes_it)
+        })
+}
+
 /// True for a line that gives several files to Docker Compose. A link in Markdown has two names, too.
 fn names_several_files(line: &str) -> bool {
     let is_link = line.contains("](") && !contains_any(line, &["-f ", "--file", "COMPOSE_FILE"]);
