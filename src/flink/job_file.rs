@@ -1,9 +1,9 @@
 //! Checks a file with a job, in Python or in SQL.
 
-use super::sql::{SqlStatement, flink_statements, syntax_faults};
+use super::sql::{SqlStatement, flink_statements, syntax_faults, unread_table};
 use super::{Version, pyflink};
 use crate::config::Span;
-use crate::config::manifest::{ContainerFault, FaultKind, merge_same};
+use crate::config::manifest::{ContainerFault, FaultKind, SqlFault, merge_same};
 
 /// Each table of Flink SQL that fctl checks has this text.
 const TABLE_OPTION: &str = "'connector'";
@@ -46,8 +46,12 @@ impl JobLanguage {
         let of_python = python
             .into_iter()
             .map(|(place, fault)| ContainerFault::new(FaultKind::Python(fault), place));
-        let of_sql = syntax_faults(&self.statements(text), versions)
+
+        let parts = self.sql_parts(text);
+        let unread = unread_table(text, &parts).map(|place| (place, SqlFault::UnreadTable));
+        let of_sql = syntax_faults(&flink_statements(text, &parts), versions)
             .into_iter()
+            .chain(unread)
             .map(|(place, fault)| ContainerFault::new(FaultKind::Sql(fault), place));
         merge_same(of_python.chain(of_sql).collect())
     }
@@ -73,10 +77,14 @@ impl JobLanguage {
     }
 
     fn statements(self, text: &str) -> Vec<SqlStatement<'_>> {
+        flink_statements(text, &self.sql_parts(text))
+    }
+
+    fn sql_parts(self, text: &str) -> Vec<Span> {
         match self {
             _ if !text.contains(TABLE_OPTION) => Vec::new(),
-            Self::Python => flink_statements(text, &pyflink::string_contents(text)),
-            Self::Sql => flink_statements(text, &[Span::new(0, text.len())]),
+            Self::Python => pyflink::string_contents(text),
+            Self::Sql => vec![Span::new(0, text.len())],
         }
     }
 }

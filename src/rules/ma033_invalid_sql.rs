@@ -50,7 +50,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
 
-        let severity = if *mistake == SqlFault::UnknownVersion {
+        let severity = if matches!(mistake, SqlFault::UnknownVersion | SqlFault::UnreadTable) {
             Severity::Info
         } else {
             Severity::Warning
@@ -75,6 +75,11 @@ fn message_and_help(fault: &SqlFault) -> (String, &'static str) {
             "add a comma behind the previous column or option",
         ),
         SqlFault::LastComma => (refused("a comma ends this list"), "delete the comma"),
+        SqlFault::UnreadTable => (
+            "this table was not checked completely: its brackets or quotes are not paired"
+                .to_owned(),
+            "pair them; in Python, write the statement as one string",
+        ),
         SqlFault::UnknownVersion => (
             "the SQL was not checked: the job may be for a Flink that fctl does not know"
                 .to_owned(),

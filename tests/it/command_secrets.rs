@@ -89,6 +89,7 @@ fn a_password_needs_no_flag_and_can_look_like_one() {
         "bin/standalone-job.sh start-foreground -c h7Kq2 bob",
         "standalone-job -j a.B -s h7Kq2 -j h7Kq2",
         "standalone-job -k -h7K -k --h7Kq2 -k -Xh7K -k -Dh7K",
+        "standalone-job -k -Dh7.Kq -k -DhK7=q -k --abc1",
         "standalone-job -kabc -Da.b=c --s3.bucket /a",
         "mysql -pabc && curl -fsSL /a && login -kh7",
     ];
@@ -104,6 +105,7 @@ fn a_password_needs_no_flag_and_can_look_like_one() {
         bin/standalone-job.sh start-foreground -c ****** ******
         standalone-job -j a.B -s ****** -j ******
         standalone-job -k ****** -k ****** -k ****** -k ******
+        standalone-job -k ****** -k ****** -k ******
         standalone-job -k****** -Da.b=c --s3.bucket /a
         mysql -p****** && curl -fsSL /a && login -k******"#]]
     .assert_eq(&lines.join("\n"));

@@ -196,3 +196,35 @@ fn a_file_without_a_table_is_refused() {
             .stderr,
     );
 }
+
+#[test]
+fn text_behind_a_query_without_a_semicolon_is_hidden() {
+    for next in [
+        "GRANT a TO bob IDENTIFIED BY h7Kq2",
+        "mysql -ph7Kq2",
+        "login h7Kq2 SELECT a FROM clicks",
+    ] {
+        let output = report(
+            "a.sql",
+            &format!("{CLICKS}\nINSERT INTO o SELECT a AS value FROM clicks\n{next}"),
+        );
+        assert!(
+            output.contains("SELECT a AS value FROM clicks") && !output.contains("Kq2"),
+            "{output}"
+        );
+    }
+}
+
+#[test]
+fn a_table_with_unpaired_signs_is_not_passed() {
+    for table in [
+        CLICKS.replace("INT", "CHAR(3"),
+        CLICKS.replace("kafka'", "kafka"),
+    ] {
+        let output = report("a.sql", &format!("{CLICKS};\n{table};"));
+        assert!(
+            output.contains("this table was not checked completely"),
+            "{output}"
+        );
+    }
+}

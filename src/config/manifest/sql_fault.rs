@@ -9,4 +9,6 @@ pub enum SqlFault {
     LastComma,
     /// The statements were not checked.
     UnknownVersion,
+    /// The brackets or quotes of a table are not paired.
+    UnreadTable,
 }

@@ -90,19 +90,28 @@ fn missing_commas<'a>(table: &SqlStatement<'a>) -> impl Iterator<Item = SqlToken
         .windows(4)
         .zip(depths(&table.body))
         .filter_map(|(near, depth)| (depth == 1).then_some(near));
-    let columns = in_list.filter(|near| {
-        let follows_column = near[0].is(TYPES) || near[0].is(")");
-        let is_name =
-            near[1].is_name() && !near[1].is(TYPES) && reserving_versions(near[1].text).is_empty();
-        let is_clause = near[1].is("watermark") && near[2].is("for")
-            || near[1].is("primary") && near[3].is("(");
-        follows_column && (is_clause || is_name && starts_type(near[2], near[3]))
-    });
+    let columns =
+        in_list.filter(|near| ends_column(near[0]) && starts_entry(near[1], near[2], near[3]));
+
+    // The value of one option, and the key of the next.
     let options = table
         .options
         .windows(3)
         .filter(|near| near[0].is_string() && near[1].is_string() && near[2].is("="));
     columns.chain(options).map(|near| near[1])
+}
+
+fn ends_column(token: SqlToken<'_>) -> bool {
+    token.is(TYPES) || token.is(")")
+}
+
+/// True for `name TYPE`, `WATERMARK FOR` and `PRIMARY KEY (`.
+fn starts_entry(first: SqlToken<'_>, second: SqlToken<'_>, third: SqlToken<'_>) -> bool {
+    let is_free_name =
+        first.is_name() && !first.is(TYPES) && reserving_versions(first.text).is_empty();
+    is_free_name && starts_type(second, third)
+        || first.is("watermark") && second.is("for")
+        || first.is("primary") && third.is("(")
 }
 
 /// The commas behind the last column and behind the last option.

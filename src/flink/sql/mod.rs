@@ -9,4 +9,4 @@ mod statements;
 mod tokens;
 
 pub(super) use faults::syntax_faults;
-pub(super) use statements::{SqlStatement, flink_statements};
+pub(super) use statements::{SqlStatement, flink_statements, unread_table};

@@ -58,34 +58,61 @@ impl<'a> SqlStatement<'a> {
 
     /// The places of names, signs and the keys of options. Anything else can be a secret.
     pub(in crate::flink) fn harmless_places(&self) -> impl Iterator<Item = Span> {
-        let is_short =
-            |token: &SqlToken<'_>| token.text.len() <= 2 && !token.text.starts_with(['\'', '"']);
-        let certain = self
+        let stray_quote = self
             .body
             .windows(2)
             .position(|pair| may_end_early(pair[0], pair[1]));
-        let of_body = self
-            .body
-            .iter()
-            .take(certain.unwrap_or(usize::MAX))
-            .filter(move |token| token.is_name() || is_short(token));
+        let body = &self.body[..stray_quote.unwrap_or(self.body.len())];
 
-        let is_key = |text: &str| {
-            text.starts_with('\'')
-                && text
-                    .chars()
-                    .all(|c| c.is_ascii_lowercase() || "'.-".contains(c))
+        // Without a semicolon, any text can follow a query, such as `GRANT ... IDENTIFIED BY`.
+        let shown = if self.options.is_empty() {
+            select_lists(body)
+        } else {
+            vec![body]
         };
-        let keys = self
-            .options
-            .windows(3)
-            .filter(move |near| !near[0].is("=") && is_key(near[1].text) && near[2].is("="));
-        let signs = self.options.iter().filter(|token| token.is("with ( ) , ="));
-        of_body
-            .chain(keys.map(|near| &near[1]))
-            .chain(signs)
+        let names_and_signs = shown
+            .into_iter()
+            .flatten()
+            .filter(|token| token.is_name() || is_short(token));
+
+        names_and_signs
+            .chain(keys_and_signs(&self.options))
             .map(|token| token.place)
     }
+}
+
+/// Each `SELECT` with its columns, its `FROM` and the first word behind that.
+fn select_lists<'t, 'a>(query: &'t [SqlToken<'a>]) -> Vec<&'t [SqlToken<'a>]> {
+    let selects = query
+        .chunk_by(|_, next| !next.is("select"))
+        .filter(|part| part[0].is("select"));
+    selects
+        .filter_map(|select| {
+            let from = depths(select)
+                .zip(select)
+                .position(|(depth, token)| depth == 0 && token.is("from"))?;
+            select.get(..from + 2)
+        })
+        .collect()
+}
+
+/// True for a sign and for a number with up to two digits.
+fn is_short(token: &SqlToken<'_>) -> bool {
+    token.text.len() <= 2 && !token.text.starts_with(['\'', '"'])
+}
+
+fn keys_and_signs<'t, 'a>(options: &'t [SqlToken<'a>]) -> impl Iterator<Item = &'t SqlToken<'a>> {
+    let keys = options.windows(3).filter_map(|near| {
+        let [before, key, after] = near else {
+            return None;
+        };
+        let is_plain = key
+            .text
+            .chars()
+            .all(|c| c.is_ascii_lowercase() || "'.-".contains(c));
+        (key.is_string() && is_plain && !before.is("=") && after.is("=")).then_some(key)
+    });
+    keys.chain(options.iter().filter(|token| token.is("with ( ) , =")))
 }
 
 /// The tables with a connector, and each `INSERT` and view that reads a stream among them. `parts`
@@ -115,6 +142,21 @@ pub(in crate::flink) fn flink_statements<'a>(
         options: Vec::new(),
     }));
     statements
+}
+
+/// The start of the first table with a connector whose brackets or quotes are not paired.
+pub(in crate::flink) fn unread_table(file: &str, parts: &[Span]) -> Option<Span> {
+    parts.iter().find_map(|part| {
+        let all = tokens(file, *part);
+        let mut tables = all
+            .chunk_by(continues_statement)
+            .filter(|statement| creates(statement, "table"));
+        let unread = tables.find(|table| {
+            let text = &file[table[0].place.start..table[table.len() - 1].place.end];
+            text.contains("'connector'") && depths(table).last() != Some(0)
+        });
+        Some(unread?[0].place)
+    })
 }
 
 /// True if the last quote of a token may not end its string, as in `'O'Brien'` and `'{get('a')}'`.
