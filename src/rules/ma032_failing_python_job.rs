@@ -1,7 +1,10 @@
 //! MA032: PyFlink rejects the code of a job.
 
+use super::nearest::nearest;
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FailingImport, FaultKind, PythonFault};
+use crate::config::manifest::{
+    CallMistake, EventTimeFault, FailingImport, FaultKind, PythonFault, WrongCall,
+};
 use crate::flink::version::ALL;
 use crate::report::Severity;
 
@@ -22,18 +25,23 @@ Each `.py` file that imports from PyFlink, if you name it or `--recursive` finds
 - A function for `flat_map` or `process` has `return json.dumps(...)`. That emits each character by itself.
 - `from_source` gets `None` as its watermark strategy.
 - A window gets a `Duration`, or a watermark strategy gets a `Time`.
+- It calls a method that a common class of PyFlink lacks, or with arguments whose number or names do not fit. The file must show
+  where the object comes from: parameters and fields are not followed. Calls that the job only tries are left out.
+- A timestamp assigner is a plain function, or `with_idleness` or `with_watermark_alignment` behind it drops the assigner.
+- Only `from_source` gets the assigner, and the job has a window or a timer for event time. PyFlink never calls such an assigner.
+- A window for event time reads from Kafka without end, and the job has no watermarks.
 
-`--flink-version` or `fctl.toml` chooses the version of PyFlink. Otherwise, an import must fail in every version that the
+`--flink-version` or `fctl.toml` chooses the version of PyFlink. Otherwise, an import or a call must fail in every version that the
 project's images, requirements, scripts and pages name. If they leave it open, it must fail in all versions. With a version that
-fctl does not know, imports are not checked, and an info says so.
+fctl does not know, these two checks do not run, and an info says so.
 
 fctl does not run the file, follows no value into another file, and does not check whether anything submits the job. It reads the
-first 5,000 statements, 1,000 words and signs of each, 200 imported names, 50 calls of each kind, and 50 methods. An info
-names a file that has more. A search leaves out tests, old copies, installed packages and files above 512 KiB.
+first 5,000 statements, 1,000 words and signs of each, 200 imported names, 1,000 calls, 50 sources, sinks and windows, and 50 methods.
+An info names a file that has more. A search leaves out tests, old copies, installed packages and files above 512 KiB.
 
 ## Why it matters
 The cluster starts, but the job fails: when it is submitted, or at its first record. A change of the Flink version can cause this
-without any change of the job.
+without any change of the job. With a lost assigner or without watermarks, the job can run and give wrong results, or none.
 
 ## Example
 ```python
@@ -46,7 +54,7 @@ orders.map(json.dumps, output_type=Types.STRING()).sink_to(kafka_sink)
 ```
 
 ## Flink versions
-All. The names come from the releases on PyPI. The other mistakes were tried with PyFlink 2.3, and with 1.12 or 1.16.",
+All. The names and parameters come from the releases on PyPI. The other mistakes were tried with PyFlink 2.3, and with 1.12 or 1.16.",
     check: Check::Config(check),
 };
 
@@ -70,6 +78,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 fn texts(fault: &PythonFault) -> (String, String) {
     let (message, help) = match fault {
         PythonFault::FailingImport(import) => return (import_text(import), import_help(import)),
+        PythonFault::WrongCall(call) => return call_texts(call),
+        PythonFault::EventTime(fault) => event_time_texts(*fault),
         PythonFault::NoWatermarkStrategy => (
             "`from_source` needs a watermark strategy: with `None`, the job does not start",
             "write `WatermarkStrategy.no_watermarks()`, and import that class from `pyflink.common`; the call also needs a `source_name`",
@@ -107,7 +117,7 @@ fn texts(fault: &PythonFault) -> (String, String) {
             YIELD_HELP,
         ),
         PythonFault::UnknownVersion => (
-            "the imports were not checked: the job may be for a Flink that fctl does not know",
+            "the imports and calls were not checked: the job may be for a Flink that fctl does not know",
             VERSION_HELP,
         ),
         PythonFault::TooLong => (
@@ -120,6 +130,58 @@ fn texts(fault: &PythonFault) -> (String, String) {
         ),
     };
     (message.to_owned(), help.to_owned())
+}
+
+const fn event_time_texts(fault: EventTimeFault) -> (&'static str, &'static str) {
+    match fault {
+        EventTimeFault::IgnoredAssigner => (
+            "`from_source` ignores an assigner in Python: windows and timers get only the source's own timestamps",
+            "give `from_source` `WatermarkStrategy.no_watermarks()`, and this strategy to `assign_timestamps_and_watermarks` of a stream whose records the assigner can read; the assigner must be set last, and be an object with `extract_timestamp`",
+        ),
+        EventTimeFault::DroppedAssigner => (
+            "this method returns a strategy without the assigner: the records do not get its timestamps",
+            "call `with_timestamp_assigner` last; it needs an object with `extract_timestamp(self, value, record_timestamp)`",
+        ),
+        EventTimeFault::FunctionAsAssigner => (
+            "a function cannot be a timestamp assigner: the job fails at its first record",
+            "pass an object of a class with the method `extract_timestamp(self, value, record_timestamp)`, which returns milliseconds",
+        ),
+        EventTimeFault::NoWatermarks => (
+            "this window waits for watermarks, but its stream has none: it never gives a result",
+            "call `assign_timestamps_and_watermarks` before `key_by` and the window, for example with `WatermarkStrategy.for_monotonous_timestamps()`; or use a window for processing time",
+        ),
+    }
+}
+
+fn call_texts(call: &WrongCall) -> (String, String) {
+    let WrongCall {
+        class,
+        method,
+        mistake,
+    } = call;
+    match mistake {
+        CallMistake::NoMethod { methods } => (
+            format!("PyFlink's `{class}` has no method `{method}`: this call fails"),
+            nearest(method, methods.iter().copied()).map_or_else(
+                || format!("choose another method or class; `help({class})` in Python lists the methods"),
+                |similar| format!("did you mean `{similar}`?"),
+            ),
+        ),
+        CallMistake::OtherVersion { version, available } => (
+            format!("`{class}` has no method `{method}` in PyFlink {version}: this call fails"),
+            other_version_help(available),
+        ),
+        CallMistake::Arguments { parameters } => (
+            format!("the arguments do not fit `{class}.{method}`: this call fails"),
+            format!("call it as `{method}({})`", parameters.join(", ")),
+        ),
+    }
+}
+
+fn other_version_help(available: &str) -> String {
+    format!(
+        "rewrite the job without it, or use a PyFlink that has it ({available}); if you already do, name that version with --flink-version"
+    )
 }
 
 pub(super) const VERSION_HELP: &str =
@@ -159,9 +221,7 @@ fn import_help(import: &FailingImport) -> String {
         return format!("write `from {module} import {}`", import.name_with_alias);
     }
     if let Some(available) = &import.available {
-        return format!(
-            "rewrite the job without it, or use a PyFlink that has it ({available}); if you already do, name that version with --flink-version"
-        );
+        return other_version_help(available);
     }
 
     if name.ends_with("SinkFunction") {

@@ -33,7 +33,47 @@ impl Mistake {
     }
 }
 
-const MISTAKES: [Mistake; 20] = [
+const MISTAKES: [Mistake; 28] = [
+    Mistake {
+        code: "words.assign_timestamps_and_watermarks(WatermarkStrategy.for_monotonous_timestamps().with_timestamp_assigner(<lambda a, b: 7|AtSeven()>)).key_by(str).process(ExpectSeven()).print()",
+        error: "no attribute 'extract_timestamp'",
+        since: "1.12",
+    },
+    Mistake {
+        code: "from pyflink.common import Duration\nd = Duration.of_seconds(9)\ndef strategy():\n  return (WatermarkStrategy.for_monotonous_timestamps()<|.with_idleness(d)>.with_timestamp_assigner(AtSeven())<.with_idleness(d)|>)\nwords.assign_timestamps_and_watermarks(strategy()).key_by(str).process(ExpectSeven()).print()",
+        error: "AssertionError: another timestamp",
+        since: "1.12",
+    },
+    Mistake {
+        code: "from pyflink.datastream.connectors import NumberSequenceSource\ns = WatermarkStrategy.for_monotonous_timestamps().with_timestamp_assigner(AtSeven())\nenv.from_source(NumberSequenceSource(1, 2), <s|WatermarkStrategy.no_watermarks()>, 'a')<|.assign_timestamps_and_watermarks(s)>.key_by(str).process(ExpectSeven()).print()",
+        error: "AssertionError: another timestamp",
+        since: "1.13",
+    },
+    Mistake {
+        code: "words.map(str).<keyBy|key_by>(str).print()",
+        error: "no attribute 'keyBy'",
+        since: "1.12",
+    },
+    Mistake {
+        code: "words.map(str, Types.<DICT|PICKLED_BYTE_ARRAY>()).print()",
+        error: "no attribute 'DICT'",
+        since: "1.12",
+    },
+    Mistake {
+        code: "words.map(str, <type_info|output_type>=Types.STRING()).print()",
+        error: "keyword argument 'type_info'",
+        since: "1.12",
+    },
+    Mistake {
+        code: "env.get_config().set_parallelism(<|1>)\nwords.print()",
+        error: "missing 1 required",
+        since: "1.12",
+    },
+    Mistake {
+        code: "env.get_config().set_parallelism(1<, 2|>)\nwords.print()",
+        error: "3 were given",
+        since: "1.12",
+    },
     Mistake {
         code: "from pyflink.common import Duration, Time\nWatermarkStrategy.for_bounded_out_of_orderness(<Time.|Duration.of_>seconds(1))\nwords.print()",
         error: "_j_duration",
@@ -166,6 +206,20 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
     }
     all.dedup();
     expect![[r#"
+        warning MA032: a function cannot be a timestamp assigner: the job fails at its first record
+          pass an object of a class with the method `extract_timestamp(self, value, record_timestamp)`, which returns milliseconds
+        warning MA032: this method returns a strategy without the assigner: the records do not get its timestamps
+          call `with_timestamp_assigner` last; it needs an object with `extract_timestamp(self, value, record_timestamp)`
+        warning MA032: `from_source` ignores an assigner in Python: windows and timers get only the source's own timestamps
+          give `from_source` `WatermarkStrategy.no_watermarks()`, and this strategy to `assign_timestamps_and_watermarks` of a stream whose records the assigner can read; the assigner must be set last, and be an object with `extract_timestamp`
+        warning MA032: PyFlink's `DataStream` has no method `keyBy`: this call fails
+          did you mean `key_by`?
+        warning MA032: PyFlink's `Types` has no method `DICT`: this call fails
+          choose another method or class; `help(Types)` in Python lists the methods
+        warning MA032: the arguments do not fit `DataStream.map`: this call fails
+          call it as `map(func, [output_type])`
+        warning MA032: the arguments do not fit `ExecutionConfig.set_parallelism`: this call fails
+          call it as `set_parallelism(parallelism)`
         warning MA032: a watermark strategy takes a `Duration`: with a `Time`, the job does not start
           write `Duration.of_seconds(n)`, `Duration.of_millis(n)` or the like, and import `Duration` from `pyflink.common`
         warning MA032: a window of PyFlink takes a `Time`: with a `Duration`, the job does not start
@@ -267,6 +321,17 @@ fn code_that_can_work_has_no_finding() {
         "class A(ProcessFunction):\n  def process_element(self, value, ctx, out): pass\nclass B(A): pass",
         "class A(ProcessFunction):\n  def process_element(self, a, ctx):\n    try:\n      ctx.output(t, a)\n    except AttributeError:\n      yield t, a",
         "class A(FlatMapFunction):\n  def flat_map(self, a):\n    def text():\n      return json.dumps(a)\n    return json.dumps(a).split()",
+        "words.key_by(str).reduce(lambda a, b: a).filter(a == b)",
+        "env.add_python_file(a for a, b in c)",
+        "run(lambda env: env.wren())\n[a for env in b if f(env.wren())]",
+        "def run(env):\n  env.wren()",
+        "(other if a else env).wren()\nself.env.wren()\nwrap(env).wren()",
+        "try:\n  env.wren()\nexcept Exception:\n  env.robin()",
+        "if hasattr(env, 'wren'):\n  env.wren()",
+        "StreamExecutionEnvironment.wren = own\nenv.wren()",
+        "from own import Types\nTypes.wren()",
+        "def make():\n  if a:\n    return other\n  return env\nmake().wren()",
+        "unused = WatermarkStrategy.no_watermarks().with_timestamp_assigner(lambda a, b: 7)",
         "pipeline.process(words).add_sink(string_sink())",
         "class A(SinkFunction):\n  def __init__(self):\n    super().__init__('a.B')\n  def invoke(self): pass\nwords.add_sink(A())",
         "class A(OwnSink):\n  def invoke(self): pass\nwords.add_sink(A())",
@@ -399,17 +464,17 @@ fn an_info_names_what_was_not_checked() {
     expect![[r#"
         a.py (job)
 
-          info [MA032] the imports were not checked: the job may be for a Flink that fctl does not know
-               (line 5)
+          info [MA032] the imports and calls were not checked: the job may be for a Flink that fctl does not
+               know (line 5)
                help: to check it for a version that fctl knows, name that with --flink-version
-          info [MA033] the SQL was not checked: the job may be for a Flink that fctl does not know (line 28)
+          info [MA033] the SQL was not checked: the job may be for a Flink that fctl does not know (line 40)
                help: to check it for a version that fctl knows, name that with --flink-version
 
         2 info in 1 file; fctl explain MA032 tells more; -v shows the info in full
     "#]].assert_eq(&report(table, "validate a.py --flink-version 2.4"));
     expect![[r#"
-        a.py:5:1: note: the imports were not checked: the job may be for a Flink that fctl does not know [MA032]
-        a.py:28:6: note: the SQL was not checked: the job may be for a Flink that fctl does not know [MA033]
+        a.py:5:1: note: the imports and calls were not checked: the job may be for a Flink that fctl does not know [MA032]
+        a.py:40:6: note: the SQL was not checked: the job may be for a Flink that fctl does not know [MA033]
     "#]].assert_eq(&report(
         table,
         "validate -r . --flink-version 2.4 --format concise",
@@ -458,5 +523,47 @@ fn one_call_of_pip_refuses_packages_that_are_too_new() {
         "pip install apache-flink numpy==1.26.4",
     ] {
         assert_eq!(check(commands, conflict), "", "{commands}");
+    }
+}
+
+#[test]
+fn a_call_must_fail_in_all_versions_of_the_project() {
+    let check = |code: &str, version: &str| {
+        check_with(
+            &format!("{START}{code}"),
+            &[("requirements.txt", &format!("apache-flink{version}"))],
+        )
+    };
+
+    expect![[r#"
+        warning MA032: `StreamExecutionEnvironment` has no method `set_restart_strategy` in PyFlink 2.1: this call fails
+          rewrite the job without it, or use a PyFlink that has it (1.12 to 1.20); if you already do, name that version with --flink-version"#]].assert_eq(&check("env.set_restart_strategy(a)", "==2.1.0"));
+    assert_eq!(check("env.set_restart_strategy(a)", ""), "");
+    assert_eq!(
+        check("if is_old:\n  env.set_restart_strategy(a)", "==2.1.0"),
+        ""
+    );
+}
+
+#[test]
+fn a_window_for_an_endless_stream_needs_watermarks() {
+    let job = "source = KafkaSource.builder().build()\nclicks = env.from_source(source, WatermarkStrategy.no_watermarks(), 'a')\nclicks.key_by(str).window(TumblingEventTimeWindows.of(size))";
+    expect![[r#"
+        warning MA032: this window waits for watermarks, but its stream has none: it never gives a result
+          call `assign_timestamps_and_watermarks` before `key_by` and the window, for example with `WatermarkStrategy.for_monotonous_timestamps()`; or use a window for processing time"#]].assert_eq(&check(job));
+    assert_eq!(
+        check("env.add_source(FlinkKafkaConsumer(a)).window_all(SlidingEventTimeWindows.of(b, c))"),
+        check(job)
+    );
+
+    for (old, new) in [
+        (".key_by", ".assign_timestamps_and_watermarks(a).key_by"),
+        (".build()", ".set_bounded(a).build()"),
+        ("Event", "Processing"),
+        ("Kafka", "File"),
+        ("clicks.", "prepare(clicks)."),
+        ("no_watermarks", "for_monotonous_timestamps"),
+    ] {
+        assert_eq!(check(&job.replace(old, new)), "", "{new}");
     }
 }

@@ -25,3 +25,15 @@ def string_sink():
 env = StreamExecutionEnvironment.get_execution_environment()
 env.set_parallelism(1)
 words = env.from_collection(["wren"], Types.STRING())
+
+
+class AtSeven:
+    def extract_timestamp(self, value, record_timestamp):
+        return 7
+
+
+class ExpectSeven(KeyedProcessFunction):
+    def process_element(self, value, ctx):
+        assert ctx.timestamp() == 7, "another timestamp"
+        ctx.timer_service().register_event_time_timer(8)
+        yield value

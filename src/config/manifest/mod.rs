@@ -175,7 +175,7 @@ pub use probe::{ClosedPort, ContainerProbe};
 pub use probe_path::FOREIGN_PROBE_PATHS;
 pub use process::{ConfigSource, Disk, FlinkProcess, ImageMaker};
 pub use properties::remove_comments;
-pub use python_fault::{FailingImport, PythonFault};
+pub use python_fault::{CallMistake, EventTimeFault, FailingImport, PythonFault, WrongCall};
 pub use python_version::unsupported_python;
 pub use related::{ObjectIndex, RelatedObjects};
 pub use rendered_pods::add_rendered_pods;

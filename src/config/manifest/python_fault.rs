@@ -17,7 +17,36 @@ pub struct FailingImport {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct WrongCall {
+    pub class: &'static str,
+    pub method: String,
+    pub mistake: CallMistake,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum CallMistake {
+    /// `methods` are those that the class has.
+    NoMethod { methods: Vec<&'static str> },
+    /// The fields mean the same as in [`FailingImport`].
+    OtherVersion { version: String, available: String },
+    /// An optional parameter is in square brackets.
+    Arguments { parameters: Vec<&'static str> },
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum EventTimeFault {
+    /// Only `from_source` gets the strategy with the assigner.
+    IgnoredAssigner,
+    /// Another method follows `with_timestamp_assigner`.
+    DroppedAssigner,
+    FunctionAsAssigner,
+    NoWatermarks,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum PythonFault {
+    WrongCall(Box<WrongCall>),
+    EventTime(EventTimeFault),
     FailingImport(Box<FailingImport>),
     NoWatermarkStrategy,
     DurationForWindow,

@@ -1,5 +1,6 @@
 //! Finds sources and sinks that PyFlink cannot use.
 
+use super::chain::{Call, method_calls};
 use super::script::{Expression, Script, arguments, has_word, split_brackets, starts_with};
 use super::tokens::PythonToken;
 use crate::config::Span;
@@ -19,45 +20,8 @@ const TYPED_OPERATORS: [&str; 3] = ["flat_map", "map", "process"];
 /// These methods keep the type of their stream.
 const NEUTRAL_METHODS: [&str; 5] = ["filter", "name", "rebalance", "set_parallelism", "uid"];
 
-/// `receiver.method(arguments)`. `receiver` begins at the start of the statement.
-struct Call<'a> {
-    receiver: Expression<'a>,
-    method: PythonToken<'a>,
-    arguments: Vec<&'a [PythonToken<'a>]>,
-}
-
-impl<'a> Call<'a> {
-    /// The argument with this name, or else the one at this position.
-    fn argument(&self, position: usize, name: &str) -> Option<Expression<'a>> {
-        let named = self
-            .arguments
-            .iter()
-            .find(|tokens| starts_with(tokens, &[name, "="]));
-        let tokens = named
-            .map(|tokens| &tokens[2..])
-            .or_else(|| self.arguments.get(position).copied())?;
-        Some(Expression {
-            tokens,
-            ..self.receiver
-        })
-    }
-}
-
 pub(super) fn failing_calls(script: &Script<'_>) -> Vec<(Span, PythonFault)> {
-    let calls = script.statements.iter().flat_map(|statement| {
-        let tokens = &statement.tokens;
-        let places = (1..tokens.len())
-            .filter(|at| tokens[at - 1].text == "." && CHECKED_METHODS.contains(&tokens[*at].text));
-        places.map(move |at| Call {
-            receiver: Expression {
-                tokens: &tokens[..at - 1],
-                statement,
-            },
-            method: tokens[at],
-            arguments: arguments(&tokens[at + 1..]),
-        })
-    });
-
+    let calls = method_calls(script, |name| CHECKED_METHODS.contains(&name));
     script
         .at_most(MOST_CALLS, calls)
         .filter(|call| script.definition("def", call.method.text).is_none())

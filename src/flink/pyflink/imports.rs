@@ -1,6 +1,6 @@
 //! Finds imports of names that PyFlink does not have.
 
-use super::names::{is_covered, module_with, versions_with};
+use super::names::{is_covered, module_with, range_text, versions_with};
 use super::script::{Script, Statement, has_word, starts_with};
 use super::tokens::PythonToken;
 use crate::config::Span;
@@ -51,9 +51,9 @@ pub(super) fn failing_imports(
 
 /// With `try` or `if`, a job can support several versions. The caller of a function can have them,
 /// too.
-fn is_guarded<'a>(script: &Script<'a>, import: &Statement<'a>) -> bool {
+pub(super) fn is_guarded<'a>(script: &Script<'a>, statement: &Statement<'a>) -> bool {
     script
-        .blocks_around(import)
+        .blocks_around(statement)
         .any(|block| match block.word(0) {
             "class" | "def" => script.catches(&["ImportError", "ModuleNotFoundError"]),
             _ => !has_word(&block.tokens, &["__name__"]),
@@ -111,9 +111,6 @@ fn import_fault(
         name_with_alias: words.join(" "),
         version: newest.to_string(),
         module,
-        available: available.map(|range| match range.into_inner() {
-            (first, last) if first == last => first.to_string(),
-            (first, last) => format!("{first} to {last}"),
-        }),
+        available: available.map(range_text),
     })
 }

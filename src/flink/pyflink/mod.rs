@@ -4,12 +4,16 @@
 //! checks.
 
 mod calls;
+mod chain;
 mod durations;
+mod event_time;
 mod imports;
 mod methods;
 mod names;
 mod script;
+mod signatures;
 mod tokens;
+mod wrong_calls;
 
 use super::Version;
 use crate::config::Span;
@@ -24,6 +28,8 @@ pub(super) fn find_faults(text: &str, versions: &[Version]) -> Vec<(Span, Python
     faults.extend(calls::failing_calls(&script));
     faults.extend(methods::failing_methods(&script));
     faults.extend(durations::wrong_durations(&script));
+    faults.extend(event_time::event_time_faults(&script));
+    faults.extend(wrong_calls::wrong_calls(&script, versions));
 
     let first_import = script.statements_with("pyflink").next();
     let place = first_import

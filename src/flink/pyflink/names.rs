@@ -54,3 +54,11 @@ pub(super) fn module_with(name: &str, version: Version) -> Option<&'static str> 
     rows.map(|row| row.module)
         .min_by_key(|module| module.matches('.').count())
 }
+
+/// "1.12 to 1.20", or "1.12".
+pub(super) fn range_text(versions: RangeInclusive<Version>) -> String {
+    match versions.into_inner() {
+        (first, last) if first == last => first.to_string(),
+        (first, last) => format!("{first} to {last}"),
+    }
+}

@@ -45,12 +45,33 @@ impl<'a> Statement<'a> {
         Some((&self.tokens[..sign], &self.tokens[sign + 1..]))
     }
 
+    /// True if a `lambda`, a `def` or a `for` in this statement has the name as its variable.
+    fn has_own_variable(&self, name: &str) -> bool {
+        let parts = self
+            .tokens
+            .split(|token| ["def", "for", "lambda"].contains(&token.text));
+        parts.skip(1).any(|part| {
+            part.iter()
+                .map(|token| token.text)
+                .take_while(|word| ![":", "in"].contains(word))
+                .any(|word| word == name)
+        })
+    }
+
     /// True if this statement, which has the name, can give it a value.
     fn may_bind(&self, name: &str) -> bool {
-        ["class", "def", "for", "with"].contains(&self.word(0))
-            || self
-                .sides()
-                .is_some_and(|(target, _)| has_word(target, &[name]))
+        ["async", "class", "def", "except", "for", "with"].contains(&self.word(0))
+            || self.assigns(name)
+    }
+
+    pub(super) fn assigns(&self, name: &str) -> bool {
+        self.sides()
+            .is_some_and(|(target, _)| has_word(target, &[name]))
+    }
+
+    /// True if the end is missing, in the file or because of the limit.
+    pub(super) fn is_cut(&self) -> bool {
+        self.tokens.iter().map(PythonToken::nesting).sum::<isize>() != 0
     }
 }
 
@@ -59,6 +80,13 @@ impl<'a> Statement<'a> {
 pub(super) struct Expression<'a> {
     pub(super) tokens: &'a [PythonToken<'a>],
     pub(super) statement: &'a Statement<'a>,
+}
+
+impl<'a> Expression<'a> {
+    /// Other tokens of the same statement.
+    pub(super) const fn part(self, tokens: &'a [PythonToken<'a>]) -> Self {
+        Self { tokens, ..self }
+    }
 }
 
 pub(super) struct Script<'a> {
@@ -185,22 +213,55 @@ impl<'a> Script<'a> {
         all.next().filter(|_| all.next().is_none())
     }
 
-    /// True if the file takes a name from PyFlink, and has no class of its own with that name.
+    /// True if the file takes a name from PyFlink, and gives that name to nothing else.
     pub(super) fn imports(&self, name: &str) -> bool {
-        self.definition("class", name).is_none()
+        let gives_other_meaning = |statement: &Statement<'_>| {
+            statement.word(0) == "from" && statement.word(1) != "pyflink"
+                || statement
+                    .tokens
+                    .windows(2)
+                    .any(|pair| ["as", "class"].contains(&pair[0].text) && pair[1].text == name)
+        };
+
+        !self.statements_with(name).any(gives_other_meaning)
             && self.statements.iter().any(|statement| {
                 starts_with(&statement.tokens, &["from", "pyflink"])
                     && has_word(&statement.tokens, &[name, "*"])
             })
     }
 
+    pub(super) fn has_token(&self, word: &str) -> bool {
+        self.indices.contains_key(word)
+    }
+
+    /// What a function of the file returns. `None` unless it has exactly one `return`.
+    pub(super) fn result_of(&'a self, name: &str) -> Option<Expression<'a>> {
+        let function = self
+            .definition("def", name)
+            .filter(|function| !self.is_decorated(function))?;
+        let last = self.body(function).last()?;
+        let first_return = self.indices.get("return")?.range(function.index..).next()?;
+
+        let is_only_result = *first_return == last.index && last.parent == Some(function.index);
+        is_only_result.then(|| Expression {
+            tokens: &last.tokens[1..],
+            statement: last,
+        })
+    }
+
     /// The value that a variable has in a statement. `None` if that depends on a condition or a
     /// caller.
     pub(super) fn value_of(&'a self, name: &str, user: &Statement<'a>) -> Option<Expression<'a>> {
+        if user.has_own_variable(name) {
+            return None;
+        }
+
         let statement = self
-            .statements_with(name)
+            .indices
+            .get(name)?
+            .range(..user.index)
             .rev()
-            .filter(|other| other.index < user.index)
+            .map(|index| &self.statements[*index])
             .take(MOST_USES)
             .find(|earlier| earlier.may_bind(name))?;
         let (target, tokens) = statement.sides()?;
@@ -229,10 +290,18 @@ pub(super) fn starts_with(tokens: &[PythonToken<'_>], words: &[&str]) -> bool {
 pub(super) fn arguments<'t, 'a>(tokens: &'t [PythonToken<'a>]) -> Vec<&'t [PythonToken<'a>]> {
     let mut all = Vec::new();
     let (mut depth, mut start) = (0, 1);
+    // The commas in `lambda a, b:` and `for a, b in` end no argument.
+    let mut is_in_variables = false;
 
     for (index, token) in tokens.iter().enumerate() {
         depth += token.nesting();
-        if depth <= 0 || depth == 1 && token.text == "," {
+        match (depth, token.text) {
+            (1, "for" | "lambda") => is_in_variables = true,
+            (1, ":" | "in") => is_in_variables = false,
+            _ => {}
+        }
+
+        if depth <= 0 || depth == 1 && token.text == "," && !is_in_variables {
             all.extend(
                 tokens
                     .get(start..index)
