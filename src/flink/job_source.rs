@@ -42,6 +42,13 @@ pub fn added_jars(code: &str) -> Vec<&str> {
     // The text in another call can be the default of a setting.
     let arguments = calls.filter_map(|rest| rest.split(['(', ')']).next());
     let paths = arguments
+        .take(MOST_JARS)
+        .flat_map(|text| {
+            text.split(',')
+                .take(MOST_JARS)
+                .filter_map(|name| constant_text(code, name.trim()))
+                .chain([text])
+        })
         .flat_map(|text| text.split(['"', '\'', ';']))
         .filter_map(|word| word.strip_prefix("file://"));
     paths
@@ -52,6 +59,23 @@ pub fn added_jars(code: &str) -> Vec<&str> {
         })
         .take(MOST_JARS)
         .collect()
+}
+
+/// The text in `NAME = "text"`, if the code gives this variable no other value.
+fn constant_text<'a>(code: &'a str, name: &str) -> Option<&'a str> {
+    let rests = code
+        .lines()
+        .filter_map(|line| Some(line.strip_prefix(name)?.trim_start()));
+    let mut assignments = rests.filter(|rest| rest.starts_with(['=', '+', ':']));
+
+    let only = assignments
+        .next()
+        .filter(|_| assignments.next().is_none())?;
+    let text = only[1..]
+        .trim()
+        .strip_prefix(['"', '\''])?
+        .strip_suffix(['"', '\''])?;
+    (!text.contains(['"', '\''])).then_some(text)
 }
 
 /// Removes the comments at the ends of lines, and Python's docstrings.

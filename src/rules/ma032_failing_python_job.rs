@@ -23,6 +23,7 @@ Each `.py` file that imports from PyFlink, if you name it or `--recursive` finds
 - `map`, `flat_map` or `process` has no `output_type`, and its results go to a sink with `SimpleStringSchema`.
 - A function has a parameter for a collector, or calls `ctx.output` or `ctx.collect`. PyFlink uses `yield` instead.
 - A function for `flat_map` or `process` has `return json.dumps(...)`. That emits each character by itself.
+- A function sets a timer, and its `on_timer` neither yields nor returns a value. That fails since PyFlink 1.14.
 - `from_source` gets `None` as its watermark strategy.
 - A window gets a `Duration`, or a watermark strategy gets a `Time`.
 - It calls a method that a common class of PyFlink lacks, or with arguments whose number or names do not fit. The file must show
@@ -123,6 +124,10 @@ fn texts(fault: &PythonFault) -> (String, String) {
         PythonFault::TooLong => (
             "the job was checked only in part: it is too long",
             "split the file; fctl explain MA032 names the limits",
+        ),
+        PythonFault::TimerWithoutResult => (
+            "since PyFlink 1.14, `on_timer` must not return `None`: the job fails when a timer fires",
+            "end the method with `yield from ()`",
         ),
         PythonFault::ReturnedString => (
             "PyFlink takes this string for a sequence of results: each character becomes a record",

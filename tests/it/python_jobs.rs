@@ -4,6 +4,7 @@ use crate::given_files::repository;
 use crate::plain_pods::findings;
 use crate::support::fctl;
 use expect_test::expect;
+use fctl::flink::job_source::added_jars;
 use std::process::Command;
 
 const START: &str = include_str!("../pyflink/start.py");
@@ -33,7 +34,12 @@ impl Mistake {
     }
 }
 
-const MISTAKES: [Mistake; 28] = [
+const MISTAKES: [Mistake; 32] = [
+    Mistake {
+        code: "class Later(KeyedProcessFunction):\n  def process_element(self, value, ctx):\n    ctx.timer_service().register_event_time_timer(1)\n  def on_timer(self, time, ctx):\n    <pass|yield from ()>\nwords.key_by(str).process(Later()).print()",
+        error: "'NoneType' object is not iterable",
+        since: "1.14",
+    },
     Mistake {
         code: "words.assign_timestamps_and_watermarks(WatermarkStrategy.for_monotonous_timestamps().with_timestamp_assigner(<lambda a, b: 7|AtSeven()>)).key_by(str).process(ExpectSeven()).print()",
         error: "no attribute 'extract_timestamp'",
@@ -165,6 +171,21 @@ const MISTAKES: [Mistake; 28] = [
         since: "1.16",
     },
     Mistake {
+        code: "from pyflink.datastream.functions import WindowFunction\nfrom pyflink.datastream.window import *\nclass Count(WindowFunction):\n  def apply(self, key, window, elements<, out|>):\n    yield 1\nwords.key_by(str).window(CountTumblingWindowAssigner(1)).apply(Count()).print()",
+        error: "argument: 'out'",
+        since: "1.16",
+    },
+    Mistake {
+        code: "from pyflink.datastream.functions import AllWindowFunction\nfrom pyflink.datastream.window import *\nclass Count(AllWindowFunction):\n  def apply(self, window, elements<, out|>):\n    yield 1\nwords.window_all(CountTumblingWindowAssigner(1)).apply(Count()).print()",
+        error: "argument: 'out'",
+        since: "1.16",
+    },
+    Mistake {
+        code: "from pyflink.datastream.functions import ProcessAllWindowFunction\nfrom pyflink.datastream.window import *\nclass Count(ProcessAllWindowFunction):\n  def process(self, context, elements<, out|>):\n    yield 1\nwords.window_all(CountTumblingWindowAssigner(1)).process(Count()).print()",
+        error: "argument: 'out'",
+        since: "1.16",
+    },
+    Mistake {
         code: "class Count(ProcessWindowFunction):\n  def process(self, key, context, elements<, out|>):\n    yield key\nwords.key_by(lambda word: word).count_window(1).process(Count()).print()",
         error: "argument: 'out'",
         since: "1.16",
@@ -206,6 +227,8 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
     }
     all.dedup();
     expect![[r#"
+        warning MA032: since PyFlink 1.14, `on_timer` must not return `None`: the job fails when a timer fires
+          end the method with `yield from ()`
         warning MA032: a function cannot be a timestamp assigner: the job fails at its first record
           pass an object of a class with the method `extract_timestamp(self, value, record_timestamp)`, which returns milliseconds
         warning MA032: this method returns a strategy without the assigner: the records do not get its timestamps
@@ -467,14 +490,14 @@ fn an_info_names_what_was_not_checked() {
           info [MA032] the imports and calls were not checked: the job may be for a Flink that fctl does not
                know (line 5)
                help: to check it for a version that fctl knows, name that with --flink-version
-          info [MA033] the SQL was not checked: the job may be for a Flink that fctl does not know (line 40)
+          info [MA033] the SQL was not checked: the job may be for a Flink that fctl does not know (line 43)
                help: to check it for a version that fctl knows, name that with --flink-version
 
         2 info in 1 file; fctl explain MA032 tells more; -v shows the info in full
     "#]].assert_eq(&report(table, "validate a.py --flink-version 2.4"));
     expect![[r#"
         a.py:5:1: note: the imports and calls were not checked: the job may be for a Flink that fctl does not know [MA032]
-        a.py:40:6: note: the SQL was not checked: the job may be for a Flink that fctl does not know [MA033]
+        a.py:43:6: note: the SQL was not checked: the job may be for a Flink that fctl does not know [MA033]
     "#]].assert_eq(&report(
         table,
         "validate -r . --flink-version 2.4 --format concise",
@@ -566,4 +589,12 @@ fn a_window_for_an_endless_stream_needs_watermarks() {
     ] {
         assert_eq!(check(&job.replace(old, new)), "", "{new}");
     }
+}
+
+#[test]
+fn the_path_of_a_jar_can_be_in_a_variable() {
+    let code = "JAR = 'file:///opt/flink/lib/a.jar'\nconfig.set('pipeline.jars', JAR)\n";
+    assert_eq!(added_jars(code), ["/opt/flink/lib/a.jar"]);
+    assert!(added_jars(&format!("JAR = find()\n{code}")).is_empty());
+    assert!(added_jars(&code.replace(".jar'", ".jar' if a else ''")).is_empty());
 }

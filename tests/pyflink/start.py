@@ -37,3 +37,6 @@ class ExpectSeven(KeyedProcessFunction):
         assert ctx.timestamp() == 7, "another timestamp"
         ctx.timer_service().register_event_time_timer(8)
         yield value
+
+    def on_timer(self, timestamp, ctx):
+        yield from ()

@@ -63,7 +63,9 @@ pub enum PythonFault {
     CollectOfContext,
     /// A method returns a string, where PyFlink expects a sequence of results.
     ReturnedString,
-    /// The imports were not checked.
+    /// `on_timer` always returns `None`.
+    TimerWithoutResult,
+    /// The imports and calls were not checked.
     UnknownVersion,
     /// A limit has kept a part of the file from being checked.
     TooLong,

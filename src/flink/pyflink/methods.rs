@@ -3,18 +3,23 @@
 use super::script::{Script, Statement, has_word, split_brackets, starts_with};
 use crate::config::Span;
 use crate::config::manifest::PythonFault;
+use crate::flink::Version;
 
 /// Further methods of a file are not checked.
 const MOST_METHODS: usize = 50;
 
 /// How the name of a base class ends, one of its methods, and the number of parameters with `self`.
-const METHODS: [(&str, &str, usize); 6] = [
+/// The first row that fits counts.
+const METHODS: [(&str, &str, usize); 9] = [
     ("FlatMapFunction", "flat_map", 2),
     ("ProcessFunction", "on_timer", 3),
     ("ProcessFunction", "process_element", 3),
     ("ProcessFunction", "process_element1", 3),
     ("ProcessFunction", "process_element2", 3),
     ("ProcessWindowFunction", "process", 4),
+    ("ProcessAllWindowFunction", "process", 3),
+    ("AllWindowFunction", "apply", 3),
+    ("WindowFunction", "apply", 4),
 ];
 
 /// The position of the context among the parameters. `flat_map` has none.
@@ -40,11 +45,48 @@ pub(super) fn failing_methods(script: &Script<'_>) -> Vec<(Span, PythonFault)> {
         .collect()
 }
 
+/// Since 1.14, PyFlink loops over the result of `on_timer`, even if that is `None`.
+pub(super) fn timers_without_result(
+    script: &Script<'_>,
+    versions: &[Version],
+) -> Vec<(Span, PythonFault)> {
+    const SETTERS: [&str; 2] = [
+        "register_event_time_timer",
+        "register_processing_time_timer",
+    ];
+
+    if versions.iter().all(|version| *version < Version::V1_14) {
+        return Vec::new();
+    }
+
+    let gives_result = |statement: &Statement<'_>| {
+        let mut behind_return = statement
+            .tokens
+            .iter()
+            .skip_while(|token| token.text != "return")
+            .skip(1);
+        has_word(&statement.tokens, &["yield"]) || behind_return.any(|token| token.text != "None")
+    };
+    let sets_timer = |class| {
+        script
+            .body(class)
+            .any(|statement| has_word(&statement.tokens, &SETTERS))
+    };
+
+    let methods = script
+        .statements_with("on_timer")
+        .filter(|statement| starts_with(&statement.tokens, &["def", "on_timer"]));
+    script
+        .at_most(MOST_METHODS, methods)
+        .filter(|method| argument_count(script, method) == Some(method.parameters().len()))
+        .filter(|method| script.blocks_around(method).next().is_some_and(sets_timer))
+        .filter(|method| !gives_result(method) && !script.body(method).any(gives_result))
+        .map(|method| (method.tokens[1].place(), PythonFault::TimerWithoutResult))
+        .collect()
+}
+
 /// With how many arguments PyFlink calls a method, including `self`. `None` if it may not call it.
 fn argument_count<'a>(script: &Script<'a>, method: &Statement<'a>) -> Option<usize> {
-    let (base_end, _, count) = METHODS
-        .into_iter()
-        .find(|(_, name, _)| *name == method.word(1))?;
     let class = script
         .blocks_around(method)
         .next()
@@ -52,13 +94,15 @@ fn argument_count<'a>(script: &Script<'a>, method: &Statement<'a>) -> Option<usi
     let [[base, ..]] = class.parameters()[..] else {
         return None;
     };
-    let is_of_pyflink = base.text.ends_with(base_end) && script.imports(base.text);
+    let (_, _, count) = METHODS
+        .into_iter()
+        .find(|(base_end, name, _)| *name == method.word(1) && base.text.ends_with(base_end))?;
 
     // A decorator or a subclass can give a method other arguments.
     let has_subclass = script
         .statements_with(class.word(1))
         .any(|other| other.word(0) == "class" && other.word(1) != class.word(1));
-    (is_of_pyflink && !script.is_decorated(method) && !has_subclass).then_some(count)
+    (script.imports(base.text) && !script.is_decorated(method) && !has_subclass).then_some(count)
 }
 
 fn method_faults<'a>(

@@ -27,6 +27,7 @@ pub(super) fn find_faults(text: &str, versions: &[Version]) -> Vec<(Span, Python
     let mut faults = imports::failing_imports(&script, versions);
     faults.extend(calls::failing_calls(&script));
     faults.extend(methods::failing_methods(&script));
+    faults.extend(methods::timers_without_result(&script, versions));
     faults.extend(durations::wrong_durations(&script));
     faults.extend(event_time::event_time_faults(&script));
     faults.extend(wrong_calls::wrong_calls(&script, versions));
