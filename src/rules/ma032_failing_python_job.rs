@@ -28,7 +28,7 @@ Each `.py` file that imports from PyFlink, if you name it or `--recursive` finds
 - A window gets a `Duration`, or a watermark strategy gets a `Time`.
 - It calls a method that a common class of PyFlink lacks, or with arguments whose number or names do not fit. The file must show
   where the object comes from: parameters and fields are not followed. Calls that the job only tries are left out.
-- A timestamp assigner is a plain function, or `with_idleness` or `with_watermark_alignment` behind it drops the assigner.
+- A timestamp assigner is a plain function, or `with_idleness` or `with_watermark_alignment` behind it drops it (since 1.16).
 - Only `from_source` gets the assigner, and the job has a window or a timer for event time. PyFlink never calls such an assigner.
 - A window for event time reads from Kafka without end, and the job has no watermarks.
 
@@ -144,7 +144,7 @@ const fn event_time_texts(fault: EventTimeFault) -> (&'static str, &'static str)
             "give `from_source` `WatermarkStrategy.no_watermarks()`, and this strategy to `assign_timestamps_and_watermarks` of a stream whose records the assigner can read; the assigner must be set last, and be an object with `extract_timestamp`",
         ),
         EventTimeFault::DroppedAssigner => (
-            "this method returns a strategy without the assigner: the records do not get its timestamps",
+            "since PyFlink 1.16, this method drops the assigner: the records do not get its timestamps",
             "call `with_timestamp_assigner` last; it needs an object with `extract_timestamp(self, value, record_timestamp)`",
         ),
         EventTimeFault::FunctionAsAssigner => (

@@ -48,7 +48,7 @@ const MISTAKES: [Mistake; 32] = [
     Mistake {
         code: "from pyflink.common import Duration\nd = Duration.of_seconds(9)\ndef strategy():\n  return (WatermarkStrategy.for_monotonous_timestamps()<|.with_idleness(d)>.with_timestamp_assigner(AtSeven())<.with_idleness(d)|>)\nwords.assign_timestamps_and_watermarks(strategy()).key_by(str).process(ExpectSeven()).print()",
         error: "AssertionError: another timestamp",
-        since: "1.12",
+        since: "1.16",
     },
     Mistake {
         code: "from pyflink.datastream.connectors import NumberSequenceSource\ns = WatermarkStrategy.for_monotonous_timestamps().with_timestamp_assigner(AtSeven())\nenv.from_source(NumberSequenceSource(1, 2), <s|WatermarkStrategy.no_watermarks()>, 'a')<|.assign_timestamps_and_watermarks(s)>.key_by(str).process(ExpectSeven()).print()",
@@ -231,7 +231,7 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
           end the method with `yield from ()`
         warning MA032: a function cannot be a timestamp assigner: the job fails at its first record
           pass an object of a class with the method `extract_timestamp(self, value, record_timestamp)`, which returns milliseconds
-        warning MA032: this method returns a strategy without the assigner: the records do not get its timestamps
+        warning MA032: since PyFlink 1.16, this method drops the assigner: the records do not get its timestamps
           call `with_timestamp_assigner` last; it needs an object with `extract_timestamp(self, value, record_timestamp)`
         warning MA032: `from_source` ignores an assigner in Python: windows and timers get only the source's own timestamps
           give `from_source` `WatermarkStrategy.no_watermarks()`, and this strategy to `assign_timestamps_and_watermarks` of a stream whose records the assigner can read; the assigner must be set last, and be an object with `extract_timestamp`
@@ -597,4 +597,19 @@ fn the_path_of_a_jar_can_be_in_a_variable() {
     assert_eq!(added_jars(code), ["/opt/flink/lib/a.jar"]);
     assert!(added_jars(&format!("JAR = find()\n{code}")).is_empty());
     assert!(added_jars(&code.replace(".jar'", ".jar' if a else ''")).is_empty());
+}
+
+#[test]
+fn old_versions_keep_an_assigner_and_need_no_result_of_a_timer() {
+    for (word, version) in [("def strategy", "1.15.4"), ("yield from", "1.13.6")] {
+        let mistake = MISTAKES.iter().find(|mistake| mistake.code.contains(word));
+        let [job, _] = mistake.expect("a mistake").jobs();
+        assert_eq!(
+            check_with(
+                &job,
+                &[("requirements.txt", &format!("apache-flink=={version}"))]
+            ),
+            ""
+        );
+    }
 }

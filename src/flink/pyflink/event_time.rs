@@ -5,6 +5,7 @@ use super::chain::{Call, CallChain, method_calls};
 use super::script::{Script, starts_with};
 use crate::config::Span;
 use crate::config::manifest::{EventTimeFault, PythonFault};
+use crate::flink::Version;
 
 /// Further calls of a file are not checked.
 const MOST_CALLS: usize = 50;
@@ -26,14 +27,17 @@ const CLOSING_METHODS: [&str; 4] = [
     "trigger",
 ];
 
-pub(super) fn event_time_faults(script: &Script<'_>) -> Vec<(Span, PythonFault)> {
+pub(super) fn event_time_faults(
+    script: &Script<'_>,
+    versions: &[Version],
+) -> Vec<(Span, PythonFault)> {
     let calls = method_calls(script, |name| {
         [ASSIGN, "from_source"].contains(&name) || WINDOW_METHODS.contains(&name)
     });
     let mut faults: Vec<_> = script
         .at_most(MOST_CALLS, calls)
         .filter_map(|call| match call.method.text {
-            ASSIGN => failing_assigner(script, &call),
+            ASSIGN => failing_assigner(script, &call, versions),
             "from_source" => ignored_assigner(script, &call),
             _ => window_without_watermarks(script, &call),
         })
@@ -46,12 +50,18 @@ pub(super) fn event_time_faults(script: &Script<'_>) -> Vec<(Span, PythonFault)>
     faults
 }
 
-fn failing_assigner<'a>(script: &'a Script<'a>, call: &Call<'a>) -> Option<(Span, EventTimeFault)> {
+fn failing_assigner<'a>(
+    script: &'a Script<'a>,
+    call: &Call<'a>,
+    versions: &[Version],
+) -> Option<(Span, EventTimeFault)> {
     let strategy = CallChain::of_value(script, call.argument(0, "watermark_strategy")?)?;
     let (setter, later_calls) = strategy.split_at_last(&[WITH_ASSIGNER])?;
 
-    // Each other method returns a new strategy.
-    if let Some(later) = later_calls.first() {
+    // Since 1.16, each other method returns a new strategy.
+    if let Some(later) = later_calls.first()
+        && *versions.last()? >= Version::V1_16
+    {
         return Some((later.method.place(), EventTimeFault::DroppedAssigner));
     }
 

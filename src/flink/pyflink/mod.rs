@@ -29,7 +29,7 @@ pub(super) fn find_faults(text: &str, versions: &[Version]) -> Vec<(Span, Python
     faults.extend(methods::failing_methods(&script));
     faults.extend(methods::timers_without_result(&script, versions));
     faults.extend(durations::wrong_durations(&script));
-    faults.extend(event_time::event_time_faults(&script));
+    faults.extend(event_time::event_time_faults(&script, versions));
     faults.extend(wrong_calls::wrong_calls(&script, versions));
 
     let first_import = script.statements_with("pyflink").next();
