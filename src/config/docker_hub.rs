@@ -7,7 +7,7 @@ const HUB_MARKS: [&str; 4] = ["docker.io/", "dockerhub/", "docker-hub/", "docker
 const OFFICIAL_OWNERS: [&str; 3] = ["library/", "amd64/", "arm64v8/"];
 
 /// `flink:1.20` for `docker.io/library/flink:1.20`, and for `mirror.example/docker.io/flink:1.20`.
-pub(super) fn name_on_hub(image: &str) -> &str {
+pub(crate) fn name_on_hub(image: &str) -> &str {
     let behind_mark = HUB_MARKS.iter().find_map(|mark| {
         let (before, name) = image.split_once(mark)?;
         (before.is_empty() || before.ends_with('/')).then_some(name)

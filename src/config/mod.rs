@@ -4,7 +4,7 @@
 
 pub mod base64;
 pub mod decode;
-mod docker_hub;
+pub(crate) mod docker_hub;
 pub mod dockerfile;
 mod entries;
 pub mod hadoop_xml;

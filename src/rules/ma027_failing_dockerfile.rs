@@ -1,7 +1,7 @@
 //! MA027: a Dockerfile for Flink cannot be built as it is written.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, ImageFault, ImageVersion, SQL_JDBC};
+use crate::config::manifest::{FaultKind, ImageFault, ImageVersion, SQL_JDBC, StepFault};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -28,14 +28,23 @@ The last stage of each Dockerfile that you name, or that `--recursive` finds:
   with `buster`, and by their dates that of Flink's images up to 1.11.3, 1.12.4 and 1.13.1.
 - Its base is `openjdk` with only a major version, such as `openjdk:11-jre`. The maintainers deleted such tags in November 2025
   (see pull request 550 of docker-library/openjdk). fctl does not ask the registry. The base of a stage from which it
-  copies files counts, too.
+  copies files counts, too. So do `java:8` and its variants.
 - A line of any stage begins with no instruction, often because the line before it lacks its backslash.
+- A `RUN` of any stage ends with a backslash, so the next instruction becomes a part of its command.
+- It calls yum or dnf on `centos`, whose packages have moved to `vault.centos.org`.
+- It asks apt for `python` or `python-dev`. The Ubuntu of Flink's images from 1.16 on has neither.
+- It compiles Python with `--without-ensurepip`, and then calls pip.
+- It gets only the `-sources.jar` or `-javadoc.jar` of a connector.
+- Its base is `python`, it installs no Java, and its command is a copied script that creates an environment of PyFlink.
+- It copies a file or directory that the Git repository neither has nor mentions. Only `--recursive` checks this. If a compose file
+  builds the Dockerfile, MA020 checks the copies.
 
 The rule does not check a Dockerfile with `{{`, or with an `ARG` that has no default. A search also leaves out names such as
-`Dockerfile.old`, and each Dockerfile with `ARG` if the project gives any build an argument.
+`Dockerfile.old` and `draft/Dockerfile`, and each Dockerfile with `ARG` if the project gives any build an argument.
 
 ## Why it matters
 The build fails. Without `--fail`, curl saves the error page as the jar: the build then succeeds, and the jobs fail.
+The jobs also fail without Java, or without the classes of a connector.
 
 ## Example
 ```dockerfile
@@ -55,6 +64,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         let (message, help) = match &fault.kind {
             FaultKind::FailingBuild(fault) => image_message_and_help(fault, "Docker"),
+            FaultKind::FailingStep(fault) => step_message_and_help(fault),
             FaultKind::UnpublishedConnector { jar } => (
                 format!("Maven Central has no {jar}: the download fails"),
                 published_connector_text(jar),
@@ -96,6 +106,36 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .at(Severity::Warning, fault.place, message)
             .help(version_hint_text(&fault.kind).to_owned() + &help);
     }
+}
+
+fn step_message_and_help(fault: &StepFault) -> (String, String) {
+    let (message, help) = match fault {
+        StepFault::JoinedInstruction(instruction) => (
+            format!("the `RUN` above ends with a backslash: Docker gives this `{instruction}` to the shell as a part of that command"),
+            "delete that backslash, and any `&&` or `;` directly in front of it",
+        ),
+        StepFault::ArchivedCentos => (
+            "the mirrors of this CentOS have been shut down: yum fails, and Docker cannot build the image".to_owned(),
+            "in the files of /etc/yum.repos.d, first replace `mirrorlist` by a `baseurl` on vault.centos.org; or start from Flink's own image",
+        ),
+        StepFault::RemovedPackage(package) => (
+            format!("the Ubuntu of this Flink image has no package `{package}`: Docker cannot build the image"),
+            "replace python, python-dev and python-pip by python-is-python3, python3-dev and python3-pip",
+        ),
+        StepFault::PythonWithoutPip => (
+            "this option compiles Python without pip, which a later command calls: Docker cannot build the image".to_owned(),
+            "delete the option; `make install` then installs `pip3`",
+        ),
+        StepFault::JarWithoutClasses(ending) => (
+            format!("a `{ending}` has no compiled classes: jobs cannot use this connector"),
+            "use the jar whose name ends with the version, in a version for the Flink of the image",
+        ),
+        StepFault::MissingJava => (
+            "the image starts a PyFlink job, but has no Java: PyFlink cannot start its JVM".to_owned(),
+            "install a Java that your PyFlink supports; or start from Flink's own image, and install Python there",
+        ),
+    };
+    (message, help.to_owned())
 }
 
 /// "use a version of the form CONNECTOR-FLINK that ..."

@@ -19,6 +19,7 @@ pub(super) static RULE: Rule = Rule {
 
 In a compose file, the rule reports a name without an owner, such as `my-flink`, if the Git repository neither builds nor
 mentions that image. Repositories with submodules, more than 1,000 files or 10 MB of text are not checked.
+A Dockerfile alone does not count, because it does not give the image its name.
 
 fctl asks no registry. The rule is silent for placeholders, and if the project can replace or build the image.
 
@@ -55,7 +56,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             }
             FaultKind::UnbuiltImage { name } => (
                 format!(
-                    "nothing in this repository builds the image `{name}`, and its name has no owner or registry: it only starts on a machine that already has it"
+                    "no command or service in this repository builds the image `{name}`, and its name has no owner or registry: it only starts on a machine that already has it"
                 ),
                 "add `build` with its Dockerfile, or write the name under which it is published"
                     .to_owned(),

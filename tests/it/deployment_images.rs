@@ -289,8 +289,8 @@ fn the_dockerfile_decides_about_plugins() {
         &RIGHT.replace("hadoop-", ""),
         "ENV ENABLE_BUILT_IN_PLUGINS=flink-s3-fs-hadoop-1.19.1.jar",
         &RIGHT.replace("flink-s3", "flink-{s3,gs}"),
-        "COPY more plugins/",
-        "COPY all.jar lib/",
+        "COPY target/more plugins/",
+        "COPY target/all.jar lib/",
     ] {
         assert_eq!(with_step(step), "", "{step}");
     }

@@ -45,7 +45,7 @@ fn a_fault_is_reported_in_its_line() {
         (&old_connector, "2:58 MA023"),
         ("FROM flink:1.17-java17\n", "1:1 MA027"),
         (
-            "FROM flink:1.20\n# pip\nCOPY a.txt /pipeline/\nRUN pip install wren\n",
+            "FROM flink:1.20\n# pip\nCOPY . /pipeline/\nRUN pip install wren\n",
             "4:5 MA027",
         ),
         ("FROM flink:1.20\nRUN useradd flink\n", "2:5 MA027"),

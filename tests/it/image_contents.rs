@@ -27,7 +27,7 @@ fn apt_needs_the_archive_for_an_old_debian() {
         "flink:1.13",
         "flink:1.12.7",
         "python:3.8-buster",
-        "flink:1.13.1\nCOPY servers /etc/apt/",
+        "flink:1.13.1\nCOPY servers.list /etc/apt/",
         "flink:1.13.1\nRUN sed -i s/deb.d/archive.d/ /etc/apt/sources.list",
     ] {
         assert_eq!(check(start), "", "{start}");

@@ -26,6 +26,7 @@ mod compose_services;
 mod connectors;
 mod deployment_images;
 mod diff;
+mod dockerfile_steps;
 mod dockerfiles;
 mod docs;
 mod editors;

@@ -182,7 +182,7 @@ fn an_own_image_needs_a_known_dockerfile() {
     expect![[r#"
         warning XF009: this TaskManager looks for the JobManager in its own container: it never registers
           set JOB_MANAGER_RPC_ADDRESS to the name of the JobManager's service, for JobManager and TaskManagers"#]].assert_eq(&with_step("COPY target/orders.jar lib/"));
-    assert_eq!(with_step("COPY conf conf"), "");
+    assert_eq!(with_step("COPY target/conf conf"), "");
     assert_eq!(with_step("ENV JOB_MANAGER_RPC_ADDRESS=orders"), "");
     assert_eq!(check_with(&own, &[]), "");
 }

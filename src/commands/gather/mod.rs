@@ -60,6 +60,7 @@ mod locate;
 mod login;
 mod maven_modules;
 mod missing_jars;
+mod missing_java;
 mod missing_paths;
 mod mount_advice;
 mod named_jars;

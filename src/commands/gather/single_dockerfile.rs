@@ -10,11 +10,14 @@ use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
 use super::files_around::{is_script, is_yaml};
 use super::image_source::{arguments, lacks_default, own_images_in};
+use super::missing_java::starts_job_without_java;
+use super::unexplained_copy::copy_without_source;
 use super::workload_checks::image_source;
 use crate::cli::shared::TargetArgs;
 use crate::config::dockerfile::{self, BuiltImage, is_dockerfile_name};
 use crate::config::manifest::{
-    ContainerFault, FaultKind, Manifest, contains_any, dockerfile_faults, file_name,
+    ContainerFault, FaultKind, Manifest, StepFault, contains_any, dockerfile_faults, file_name,
+    placed_fault,
 };
 use crate::config::{Source, decode};
 use crate::error::Error;
@@ -40,7 +43,7 @@ pub(super) fn load(
     options: LoadOptions,
 ) -> Result<LoadedConfigs, Error> {
     let content = decode::decode_text(text.bytes).text;
-    let (image, mut faults) = match find_faults(&content) {
+    let (image, mut faults) = match find_faults(text, &content) {
         Ok(found) => found,
         Err(_) if text.file.by_walk => return Ok(Vec::new()),
         Err(reason) => {
@@ -66,7 +69,10 @@ pub(super) fn load(
 }
 
 /// The image and its faults, or the reason why they are not known.
-fn find_faults(content: &str) -> Result<(BuiltImage, Vec<ContainerFault>), &'static str> {
+fn find_faults(
+    text: &FileText<'_>,
+    content: &str,
+) -> Result<(BuiltImage, Vec<ContainerFault>), &'static str> {
     if content.contains("{{") {
         return Err("this Dockerfile is a template");
     }
@@ -78,8 +84,20 @@ fn find_faults(content: &str) -> Result<(BuiltImage, Vec<ContainerFault>), &'sta
     if !image.has_usual_size() {
         return Err("this Dockerfile copies too many files");
     }
+
+    let lacks_java = text
+        .path
+        .as_deref()
+        .is_some_and(|path| starts_job_without_java(path, &image, &text.file.bounds));
     let mut faults = dockerfile_faults(content, &image)
+        .or_else(|| lacks_java.then(Vec::new))
         .ok_or("the last stage is not based on an image of the Flink project")?;
+    if lacks_java {
+        faults.extend(placed_fault(
+            content,
+            FaultKind::FailingStep(StepFault::MissingJava),
+        ));
+    }
 
     // A volume or another image can add the library that a connector lacks.
     faults.retain(|fault| {
@@ -101,12 +119,20 @@ fn faults_for_search(
 ) -> Option<Vec<ContainerFault>> {
     static KNOWN: Cache<ProjectScope, Option<ProjectBuilds>> = Cache::new();
 
-    if faults.is_empty() || is_old_copy(&text.name) {
+    if is_old_copy(&text.name) {
         return None;
     }
 
     let bounds = &text.file.bounds;
     let path = bounds.real_path(text.path.as_deref()?)?;
+    let missing_copy = copy_without_source(text.file, &path, content, image);
+    faults.extend(
+        missing_copy.and_then(|fault| placed_fault(content, FaultKind::FailingBuild(fault))),
+    );
+    if faults.is_empty() {
+        return None;
+    }
+
     let scope = scope_of(&path, bounds)?;
     let builds = KNOWN.get(scope.clone(), || ProjectBuilds::read(&scope, bounds));
     let builds = Option::as_ref(&builds).filter(|builds| !builds.can_change(content))?;
@@ -114,6 +140,7 @@ fn faults_for_search(
     faults.retain(|fault| match fault.kind {
         FaultKind::UnpublishedConnector { .. }
         | FaultKind::ArchivedDebian { .. }
+        | FaultKind::FailingStep(_)
         | FaultKind::RemovedBase { .. }
         | FaultKind::ShortJarVersion { .. }
         | FaultKind::UnknownInstruction { .. }

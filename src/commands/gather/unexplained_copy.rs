@@ -2,19 +2,21 @@
 
 use super::cache::Cache;
 use super::containers::{DescribedContainer, read_text};
-use super::copy_source::{is_plain_source, is_written_file};
+use super::copy_source::{is_plain_source, is_written_file, path_in_context};
 use super::files_around::{is_template_of, is_yaml};
 use super::jar_sources::may_fetch_jars;
 use super::job_code::is_build_file;
 use super::missing_paths::exists_from_root;
 use super::project_files::{ProjectFiles, is_tracked, root_above};
-use crate::config::dockerfile::is_dockerfile_name;
-use crate::config::manifest::{ImageFault, contains_any, file_name};
-use crate::io::ConfigFile;
+use crate::config::dockerfile::{BuiltImage, is_dockerfile_name};
+use crate::config::manifest::{ImageFault, contains_any, file_name, shell_in_copy};
+use crate::io::{self, ConfigFile};
 use std::path::{Path, PathBuf};
 
 /// Each check searches the text of the repository, so further missing files are not checked.
 const MOST_SOURCES: usize = 5;
+
+static KNOWN: Cache<PathBuf, Option<FileOrigins>> = Cache::new();
 
 /// Reports the first missing source of a `COPY`, if nothing says where it comes from. `file` is the
 /// compose file.
@@ -22,16 +24,12 @@ pub(super) fn unexplained_copy(
     file: &ConfigFile,
     container: &DescribedContainer,
 ) -> Option<ImageFault> {
-    static KNOWN: Cache<PathBuf, Option<FileOrigins>> = Cache::new();
-
     let root = root_above(container.path.parent()?, &file.bounds)?;
     let dockerfile = read_text(container.dockerfile.as_deref()?)?;
     let is_missing = |source: &&String| {
         let path = container.path_of_copy(source);
-        (is_written_file(source) || source.ends_with(".jar") || has_no_extension(source))
-            && is_plain_source(source)
+        is_checked_source(source, &dockerfile)
             && path.is_some_and(|path| path.starts_with(root) && path.symlink_metadata().is_err())
-            && dockerfile.contains(&format!(" {source} "))
             && !exists_from_root(&container.path, source)
     };
     let is_explained = |source: &str| {
@@ -55,6 +53,69 @@ pub(super) fn unexplained_copy(
         .find(|source| !is_explained(source) && !is_in_git(source))?
         .clone();
     Some(ImageFault::UnexplainedCopy { source })
+}
+
+/// Reports the first source of a `COPY` whose name the repository has nowhere. `file` is a
+/// Dockerfile whose context is not known, `path` its real path and `dockerfile` its text.
+pub(super) fn copy_without_source(
+    file: &ConfigFile,
+    path: &Path,
+    dockerfile: &str,
+    image: &BuiltImage,
+) -> Option<ImageFault> {
+    // The words behind `||` are no files, and have a finding of their own.
+    if shell_in_copy(image).is_some() {
+        return None;
+    }
+
+    let root = root_above(path.parent()?, &file.bounds)?;
+    let is_missing = |source: &&String| {
+        let mut contexts = path
+            .ancestors()
+            .skip(1)
+            .take_while(|level| level.starts_with(root));
+        is_checked_source(source, dockerfile)
+            && contexts.all(|context| {
+                context
+                    .join(path_in_context(source))
+                    .symlink_metadata()
+                    .is_err()
+            })
+    };
+    let is_unexplained = |source: &&String| {
+        let origins = KNOWN.get(root.to_owned(), || FileOrigins::read(root));
+        let is_explained = Option::as_ref(&origins)
+            .is_none_or(|origins| origins.explain_path(source))
+            || source.ends_with(".jar") && may_fetch_jars(file);
+        !is_explained && !has_entry(root, file_name(source.trim_end_matches('/')))
+    };
+
+    let sources = image.copies.iter().map(|copy| &copy.source);
+    let source = sources
+        .filter(is_missing)
+        .take(MOST_SOURCES)
+        .find(is_unexplained)?
+        .clone();
+    Some(ImageFault::UnexplainedCopy { source })
+}
+
+/// True if a file or directory of a repository has this name, or Git's index contains the name.
+fn has_entry(root: &Path, name: &str) -> bool {
+    let project = ProjectFiles::below(root);
+    project
+        .files
+        .iter()
+        .chain(&project.directories)
+        .any(|path| path.ends_with(name))
+        || io::read_file(&root.join(".git/index"))
+            .is_ok_and(|index| String::from_utf8_lossy(&index).contains(name))
+}
+
+/// False for archives, patterns, results of builds and paths with variables.
+fn is_checked_source(source: &str, dockerfile: &str) -> bool {
+    (is_written_file(source) || source.ends_with(".jar") || has_no_extension(source))
+        && is_plain_source(source)
+        && dockerfile.contains(&format!(" {source} "))
 }
 
 /// True for most directories and programs.
@@ -84,6 +145,31 @@ impl FileOrigins {
             file_names,
             text,
             builds_jars,
+        })
+    }
+
+    /// True if the repository explains any part of a path. Plugins of Maven, Gradle and sbt can
+    /// also put directories and jars into a context of their own.
+    fn explain_path(&self, path: &str) -> bool {
+        let mut names = path
+            .split('/')
+            .filter(|name| !["", ".", ".."].contains(name));
+        self.builds_jars && !is_written_file(path)
+            || names.any(|name| {
+                if has_no_extension(name) {
+                    self.mentions_directory(name)
+                } else {
+                    self.explain(name)
+                }
+            })
+    }
+
+    /// For `lib`, neither `libraries` nor a job's address of a jar in its container counts.
+    fn mentions_directory(&self, name: &str) -> bool {
+        self.text.match_indices(name).any(|(start, _)| {
+            let (before, after) = (&self.text[..start], &self.text[start + name.len()..]);
+            !before.ends_with("file:///opt/flink/")
+                && !after.starts_with(|c: char| c.is_ascii_lowercase())
         })
     }
 

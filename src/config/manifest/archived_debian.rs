@@ -1,8 +1,9 @@
-//! Finds calls of apt in images whose Debian has moved to archive.debian.org.
+//! Finds calls of apt and yum for packages that the servers of the system no longer have.
 
 use super::container_fault::FaultKind;
-use super::failing_installation::apt_command;
+use super::failing_installation::{apt_command, plain_words};
 use super::image::minor_release;
+use super::image_fault::StepFault;
 use super::published_images::official_version;
 use super::template::contains_any;
 use crate::config::docker_hub::name_on_hub;
@@ -10,27 +11,83 @@ use crate::config::dockerfile::BuiltImage;
 
 const ARCHIVED: [&str; 3] = ["buster", "jessie", "stretch"];
 
+const APT_SETTINGS: [&str; 4] = ["/etc/apt", "allow", "apt_", "sources"];
+
 /// Reports `apt-get update`, unless an earlier step can give apt other servers.
 pub(super) fn archived_debian(image: &BuiltImage) -> Option<FaultKind> {
-    const CHANGING_TEXTS: [&str; 8] = [
-        "./", ".sh", "/etc/apt", "<<", "allow", "apt_", "proxy", "sources",
-    ];
-
     let is_update = |step: &&String| apt_command(step).is_some_and(|call| call.ends_with("update"));
     let call = image.required_steps.iter().find(is_update)?;
 
-    let earlier = image.steps.iter().take_while(|step| *step != call);
-    let mut copies = image.copies.iter().chain(&image.stage_copies);
-    let may_have_other_servers = earlier
-        .chain([call])
-        .any(|step| contains_any(&step.to_lowercase(), &CHANGING_TEXTS))
-        || copies.any(|copy| copy.target.starts_with("/etc") || copy.target == "/");
-
-    (has_archived_debian(&image.base) && !may_have_other_servers).then(|| {
-        FaultKind::ArchivedDebian {
+    (has_archived_debian(&image.base) && !may_change_servers(image, call, &APT_SETTINGS)).then(
+        || FaultKind::ArchivedDebian {
             base: image.base.clone(),
-        }
-    })
+        },
+    )
+}
+
+/// Reports yum in any tag of `centos`. The host mirrorlist.centos.org was removed in July 2024.
+pub(super) fn archived_centos(image: &BuiltImage) -> Option<StepFault> {
+    const YUM_SETTINGS: [&str; 6] = [
+        ".rpm",
+        "/etc/dnf",
+        "/etc/yum",
+        "config-manager",
+        "repo",
+        "vault",
+    ];
+
+    let call = image.required_steps.iter().find(|step| {
+        let words: Vec<&str> = plain_words(step).take(2).collect();
+        matches!(words[..], ["dnf" | "yum", "install" | "update"])
+    })?;
+
+    let is_centos = name_on_hub(&image.base).split(':').next() == Some("centos");
+    (is_centos && !may_change_servers(image, call, &YUM_SETTINGS))
+        .then_some(StepFault::ArchivedCentos)
+}
+
+/// Reports packages that Ubuntu 22.04 and later lack. Flink's images have that system from 1.16 on.
+pub(super) fn removed_package(image: &BuiltImage) -> Option<StepFault> {
+    official_version(&image.base).filter(|base| base.is_at_least((1, 16)))?;
+
+    let mut calls = image
+        .required_steps
+        .iter()
+        .filter(|step| apt_command(step).is_some());
+    let (call, package) = calls.find_map(|call| {
+        let words = || plain_words(call).take_while(|word| !word.starts_with('#'));
+        let package = ["python-dev", "python"]
+            .into_iter()
+            .find(|name| words().any(|word| word == *name))?;
+        Some((call, package))
+    })?;
+
+    (!may_change_servers(image, call, &APT_SETTINGS)).then_some(StepFault::RemovedPackage(package))
+}
+
+/// True if a copy, a script or a step with one of the `settings` can give `call` other servers.
+fn may_change_servers(image: &BuiltImage, call: &String, settings: &[&str]) -> bool {
+    let steps = image
+        .steps
+        .iter()
+        .take_while(|step| *step != call)
+        .chain([call]);
+    let text = steps
+        .map(|step| step.to_lowercase())
+        .collect::<Vec<_>>()
+        .join("\n");
+
+    // A proxy asks the same servers.
+    let text = if text.contains("::proxy") {
+        text.replace("/etc/apt/apt.conf", "")
+    } else {
+        text
+    };
+
+    let mut copies = image.copies.iter().chain(&image.stage_copies);
+    contains_any(&text, &["./", ".sh", "<<"])
+        || contains_any(&text, settings)
+        || copies.any(|copy| copy.target.starts_with("/etc") || copy.target == "/")
 }
 
 /// Only Docker's official images and those of Flink count. Others can have changed their servers.

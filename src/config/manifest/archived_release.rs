@@ -70,8 +70,10 @@ fn is_mirror(server: &str) -> bool {
         return false;
     }
 
-    // Mirrors have names such as `apache.example.edu` and `mirrors.example.edu/apache`.
+    // Mirrors have names such as `apache.example.edu`, `mirrors.example.edu/apache` and
+    // `ftp.example.edu/pub/apache`.
     let is_named_apache = server.starts_with("apache.") && !server.starts_with("apache.org");
-    let is_named_mirror = server.contains("mirror") && server.contains("apache");
+    let is_named_mirror =
+        contains_any(server, &["/pub/", "ftp.", "mirror"]) && server.contains("apache");
     is_named_apache || is_named_mirror
 }

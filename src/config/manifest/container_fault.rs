@@ -1,6 +1,6 @@
 //! What can be wrong with a container, apart from its configuration.
 
-use super::image_fault::ImageFault;
+use super::image_fault::{ImageFault, StepFault};
 use super::job_fault::{JobCheck, JobFault, JobNeed};
 use super::probe::ClosedPort;
 use super::python_fault::PythonFault;
@@ -380,6 +380,7 @@ pub enum FaultKind {
         base: String,
         java: u32,
     },
+    FailingStep(StepFault),
     /// A line of a Dockerfile begins with no instruction.
     UnknownInstruction {
         meant: Option<&'static str>,

@@ -1,19 +1,21 @@
 //! Finds the mistakes that a Dockerfile shows by itself, each with its line.
 
-use super::archived_debian::archived_debian;
+use super::archived_debian::{archived_centos, archived_debian, removed_package};
 use super::archived_release::{archived_release, flink_downloads};
 use super::build_failure::build_failures;
 use super::called_script::file_name;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::container_user::ContainerUser;
 use super::downloads::download_words;
-use super::failing_installation::{apt_command, apt_without_root, is_pip_install, managed_python};
+use super::failing_installation::{
+    apt_command, apt_without_root, is_pip_install, managed_python, python_without_pip,
+};
 use super::image::{ImageVersion, minor_release};
-use super::image_fault::ImageFault;
+use super::image_fault::{ImageFault, StepFault};
 use super::published_images::official_version;
 use super::removed_base::removed_base;
 use super::template::contains_any;
-use super::unknown_instruction::unknown_instruction;
+use super::unknown_instruction::{joined_instruction, unknown_instruction};
 use crate::config::dockerfile::BuiltImage;
 use crate::config::source::{Span, line_spans};
 
@@ -45,17 +47,24 @@ pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Option<Vec<Container
     kinds.extend(archived_release(image));
     kinds.extend(removed_base(&image.base).or_else(|| archived_debian(image)));
     kinds.extend(short_jar_version(image).filter(|_| !image.computes_variables()));
+    kinds.extend(archived_centos(image).map(FaultKind::FailingStep));
+    kinds.extend(jar_without_classes(image).map(FaultKind::FailingStep));
 
-    let with_place =
-        |kind: FaultKind| Some(ContainerFault::new(kind.clone(), place_of(text, &kind)?));
     Some(
         kinds
             .into_iter()
-            .filter_map(with_place)
+            .filter_map(|kind| placed_fault(text, kind))
             .chain(removed_stage_base(text, image))
             .chain(unknown_instruction(text))
+            .chain(joined_instruction(text))
             .collect(),
     )
+}
+
+/// Gives a fault its place in the text of the Dockerfile.
+pub fn placed_fault(text: &str, kind: FaultKind) -> Option<ContainerFault> {
+    let place = place_of(text, &kind)?;
+    Some(ContainerFault::new(kind, place))
 }
 
 /// Reports the first deleted base of a stage from which the image copies files.
@@ -103,6 +112,8 @@ fn faults_with_base(text: &str, image: &BuiltImage, base: &ImageVersion) -> Vec<
     failures.extend(unpublished);
     failures.extend(apt_without_root(image, base));
     failures.extend(managed_python(image, base).filter(|_| !allows_pip));
+    failures.extend(python_without_pip(image).map(FaultKind::FailingStep));
+    failures.extend(removed_package(image).map(FaultKind::FailingStep));
     failures
 }
 
@@ -117,6 +128,34 @@ fn central_jars(image: &BuiltImage) -> Vec<&str> {
         .filter(|url| contains_any(url, &CENTRAL))
         .map(file_name);
     jars.filter(|name| name.ends_with(".jar")).collect()
+}
+
+/// Reports the sources or the documentation of a connector, unless the image also gets its classes.
+fn jar_without_classes(image: &BuiltImage) -> Option<StepFault> {
+    const ENDINGS: [&str; 2] = ["-sources.jar", "-javadoc.jar"];
+
+    // The name behind `wget -O` says nothing about the content.
+    let urls = download_words(image).filter(|word| word.contains("://"));
+    let copies = image
+        .copies
+        .iter()
+        .chain(&image.stage_copies)
+        .map(|copy| copy.source.as_str());
+    let (without_classes, others): (Vec<&str>, Vec<_>) = urls
+        .chain(copies)
+        .map(file_name)
+        .filter(|name| name.starts_with("flink-") && name.contains("connector"))
+        .partition(|name| contains_any(name, &ENDINGS));
+
+    let jar = without_classes.into_iter().find(|jar| {
+        others
+            .iter()
+            .all(|other| artifact_of(other) != artifact_of(jar))
+    })?;
+    ENDINGS
+        .into_iter()
+        .find(|ending| jar.ends_with(ending))
+        .map(StepFault::JarWithoutClasses)
 }
 
 /// Reports `flink-csv-1.16.jar`. The tag of an image can lack the patch release, but the version of a jar cannot.
@@ -192,6 +231,8 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
         FaultKind::FailingBuild(ImageFault::ExistingUser { program }) => program,
         FaultKind::FailingBuild(ImageFault::MissingPip) => "pip",
         FaultKind::FailingBuild(ImageFault::ShellInCopy) => "||",
+        FaultKind::FailingStep(StepFault::JarWithoutClasses(ending)) => ending,
+        FaultKind::FailingStep(StepFault::PythonWithoutPip) => "ensurepip",
         _ => "\n",
     };
 
@@ -213,7 +254,7 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
     Some(start.map_or(from, |start| Span::new(start, start + word.len())))
 }
 
-/// The call of apt or pip that fails. For another fault, it reads no line.
+/// The call of apt or pip that fails, or the missing package or file. For another fault, it reads no line.
 fn place_of_installation<'a>(
     mut lines: impl Iterator<Item = (Span, &'a str)>,
     fault: &FaultKind,
@@ -222,6 +263,12 @@ fn place_of_installation<'a>(
         FaultKind::ManagedPython { .. } => {
             lines.find_map(|(place, line)| find_call(place, line, "pip", is_pip_install))
         }
+        FaultKind::FailingStep(StepFault::RemovedPackage(package)) => {
+            lines.find_map(|(place, line)| find_word(place, line, package))
+        }
+        FaultKind::FailingBuild(ImageFault::UnexplainedCopy { source }) => lines
+            .filter(|(_, line)| contains_any(line, &["ADD ", "COPY "]))
+            .find_map(|(place, line)| find_word(place, line, source)),
         FaultKind::AptWithoutRoot { base } => {
             let mut is_flink = base.is_some();
             lines.find_map(|(place, line)| {
@@ -235,6 +282,13 @@ fn place_of_installation<'a>(
         }
         _ => None,
     }
+}
+
+/// The place of a word that stands between blanks, or at an end of the line.
+fn find_word(place: Span, line: &str, word: &str) -> Option<Span> {
+    let padded = format!(" {line} ").replace(['\t', '\r', ';', '\\'], " ");
+    let start = place.start + padded.find(&format!(" {word} "))?;
+    Some(Span::new(start, start + word.len()))
 }
 
 /// The name of `program` in the first wanted command of a line.

@@ -3,6 +3,7 @@
 use super::container_fault::FaultKind;
 use super::container_user::ContainerUser;
 use super::image::ImageVersion;
+use super::image_fault::StepFault;
 use super::template::contains_any;
 use crate::config::dockerfile::BuiltImage;
 
@@ -55,7 +56,7 @@ pub(super) fn is_pip_install(command: &str) -> bool {
 }
 
 /// The words of a command without its options and variables.
-fn plain_words(command: &str) -> impl Iterator<Item = &str> {
+pub(super) fn plain_words(command: &str) -> impl Iterator<Item = &str> {
     let words = command
         .split_whitespace()
         .filter(|word| !word.starts_with('-'));
@@ -114,10 +115,49 @@ pub(super) fn managed_python(image: &BuiltImage, base: &ImageVersion) -> Option<
             .all(|copy| copy.target.starts_with("/opt/flink"))
         && !others
             .into_iter()
+            .filter(|step| !adds_only_java_to_path(step))
             .chain([call])
             .chain(paths)
             .any(may_allow_it);
     is_refused.then(|| FaultKind::ManagedPython {
         base: base.image.clone(),
     })
+}
+
+/// True for `ENV PATH=$JAVA_HOME/bin:$PATH`. The variables of the base are empty in a step.
+fn adds_only_java_to_path(step: &str) -> bool {
+    step.strip_prefix("export PATH=").is_some_and(|path| {
+        path.split(':').all(|directory| {
+            ["", "/bin", "/opt/flink/bin"].contains(&directory)
+                || directory.starts_with("/usr/lib/jvm/")
+        })
+    })
+}
+
+/// Reports a call of pip if the only Python was compiled without it. The base must have no Python.
+pub(super) fn python_without_pip(image: &BuiltImage) -> Option<StepFault> {
+    const INSTALLING_TEXTS: [&str; 10] = [
+        ".py ", ".sh", "<", "conda", "cat ", "env ", "pip", "pypa", "uv ", "xargs",
+    ];
+
+    let call = image
+        .required_steps
+        .iter()
+        .find(|step| is_pip_install(step))?;
+    let earlier = image.steps.iter().take_while(|step| *step != call);
+    let (without_pip, others): (Vec<&String>, Vec<_>) = earlier
+        .partition(|step| contains_any(step, &["--without-ensurepip", "--with-ensurepip=no"]));
+
+    let may_install = |step: &String| {
+        step.is_empty()
+            || step.starts_with(['.', '/'])
+            || !step.starts_with("ln ") && contains_any(&format!("{step} "), &INSTALLING_TEXTS)
+    };
+    let may_be_copied = !image.stage_copies.is_empty()
+        || image
+            .copies
+            .iter()
+            .any(|copy| copy.target == "/" || copy.target.starts_with("/usr"));
+    (!without_pip.is_empty() && !may_be_copied && !others.into_iter().any(may_install))
+        .then_some(StepFault::PythonWithoutPip)
 }

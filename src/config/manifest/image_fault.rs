@@ -40,3 +40,20 @@ pub enum ImageFault {
     /// The tag names a patch release after the `last` one.
     UnpublishedRelease { image: String, last: &'static str },
 }
+
+/// A mistake that is always reported in the Dockerfile, even if a compose file builds the image.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum StepFault {
+    /// A backslash makes this instruction a part of the `RUN` before it.
+    JoinedInstruction(&'static str),
+    /// yum or dnf needs the mirrors of CentOS.
+    ArchivedCentos,
+    /// apt installs a package of Python 2 that the Ubuntu of the base does not have.
+    RemovedPackage(&'static str),
+    /// The Dockerfile compiles Python without pip, and then calls pip.
+    PythonWithoutPip,
+    /// The Dockerfile downloads a jar with this ending in the place of the one with classes.
+    JarWithoutClasses(&'static str),
+    /// The image starts a PyFlink job, and has no Java.
+    MissingJava,
+}

@@ -145,14 +145,14 @@ pub use container_fault::{
 pub use container_faults::merge_same;
 pub use container_user::ContainerUser;
 pub use derived_image::DerivedImage;
-pub use dockerfile_faults::{SQL_JDBC, artifact_of, dockerfile_faults};
+pub use dockerfile_faults::{SQL_JDBC, artifact_of, dockerfile_faults, placed_fault};
 pub use embedded_config::{EmbeddedConfig, EnvFile, Form, Manifest};
 pub use env_file::{EnvFileConfig, ImageVariables, first_secret, read_env_file};
 pub use fields::{Correction, UnknownField};
 pub use flink_container::HADOOP_CLASSPATH;
 pub use image::{ImageVersion, is_official_by_default, known_text};
 pub use image_build::{ImageBuild, UNKNOWN_VALUE, image_builds};
-pub use image_fault::ImageFault;
+pub use image_fault::{ImageFault, StepFault};
 pub use image_plugins::{MISPLACED_PLUGIN, plugins_with_image};
 pub use is_object::is_object;
 pub use job_fault::{JobCheck, JobFault, JobNeed, KafkaMistake, SlotUse};
