@@ -1,6 +1,7 @@
 //! CP001: jobs take checkpoints, but there is no directory for them.
 
 use super::keys::{advised_name, shared_directory, storage_hint_text};
+use super::less_costly::known_compose_job_manager;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::FaultKind;
 use crate::config::manifest::Object;
@@ -22,7 +23,8 @@ info unless high availability, retained checkpoints or another state backend tha
 search also gives an info for the unchanged example of the reactive mode from Flink's documentation.
 
 The rule also reports a compose file with a volume for checkpoints, if a job of the repository turns them on and fctl finds
-their directory in no job, script or setting.
+their directory in no job, script or setting. With such a job, it reports `rocksdb` as the state backend of a JobManager in a
+compose file, too.
 
 ## Why it matters
 Flink then keeps checkpoints in the memory of the JobManager, which accepts at most 5 MB of each state. A job whose
@@ -65,8 +67,13 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_volume(subject, findings);
 
     let checkpointing = &subject.settings.checkpointing;
+    let is_on_in_job = subject.target.started.has_job_without_storage
+        && known_compose_job_manager(subject).is_some();
     // The cluster to which the gateway submits jobs has the directory.
-    if !checkpointing.is_on || is_reported_elsewhere(subject) || subject.is_for_sql_gateway() {
+    if !(checkpointing.is_on || is_on_in_job)
+        || is_reported_elsewhere(subject)
+        || subject.is_for_sql_gateway()
+    {
         return;
     }
 
@@ -79,7 +86,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let mut places = [options::CHECKPOINTS, options::CHECKPOINT_STORAGE].into_iter();
     let has_place = wants_memory || places.any(|names| subject.set(names).is_some());
     let interval = subject.entry(checkpointing.interval.entry());
-    let Some(entry) = interval.filter(|_| !has_place) else {
+    let backend = subject.set(options::STATE_BACKEND).filter(|_| is_on_in_job);
+    let Some(entry) = interval.or(backend).filter(|_| !has_place) else {
         return;
     };
 

@@ -21,6 +21,7 @@ The directories for checkpoints and for savepoints: each needs a scheme and a pa
 is a directory at all, if Flink is to write checkpoints to files.
 
 It is an info if the file turns no checkpoints on, and the repository gives it to Apache Beam.
+A missing directory is not reported for a file that only an SQL client gets, because its cluster can have one.
 
 ## Why it matters
 Flink reads these options for each job that takes checkpoints, and refuses the job if they are wrong.

@@ -1,7 +1,8 @@
-//! HA029: jobs on Kubernetes that make checkpoints, and lose them with the JobManager.
+//! HA029: jobs in containers that make checkpoints, and lose them with the JobManager.
 
 use super::ha007_local_storage_dir::deleted_checkpoints;
 use super::keys::{advised_name, ha_lines_text, shared_directory, storage_hint_text};
+use super::less_costly::known_compose_job_manager;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::Role;
 use crate::flink::ha::HaMode;
@@ -21,6 +22,11 @@ pub(super) static RULE: Rule = Rule {
 High availability should be on if Flink runs on Kubernetes and the configuration turns on checkpoints. For a session
 cluster, the finding is an info. The job of an application can also turn checkpoints on in its code. fctl finds that code in the
 same repository by the job's class, or by a directory with the name of its jar.
+
+The finding is an info for a FlinkDeployment that says `upgradeMode: stateless`, because each upgrade then drops the state, too.
+
+In a compose file, the rule reports a `standalone-job` with `restart`, if its job takes checkpoints and has a directory for them.
+There, high availability needs ZooKeeper. The rule is silent for an own start script, which can look for the latest checkpoint.
 
 ## Why it matters
 Kubernetes replaces pods all the time: when a node is drained or fails, and when a container runs out of memory. Without
@@ -52,13 +58,17 @@ All.",
     check: Check::Config(check),
 };
 
-fn is_reported(subject: &Subject<'_>) -> bool {
+fn has_checkpoints_without_ha(subject: &Subject<'_>) -> bool {
     let has_ha = subject.settings.ha.mode.value.is_active();
     let makes_checkpoints = subject.settings.checkpointing.is_on
         || subject.target.started.checkpointing_application.is_some();
+    makes_checkpoints && !has_ha
+}
+
+fn is_reported(subject: &Subject<'_>) -> bool {
     let is_on_kubernetes = subject.target.deployment == Deployment::Kubernetes
         && !subject.target.started.is_in_compose;
-    makes_checkpoints && !has_ha && is_on_kubernetes && is_for_job_manager(subject)
+    has_checkpoints_without_ha(subject) && is_on_kubernetes && is_for_job_manager(subject)
 }
 
 /// False if only TaskManagers get the configuration, or if another operator than that of Apache Flink
@@ -76,7 +86,27 @@ fn is_for_job_manager(subject: &Subject<'_>) -> bool {
     !is_of_other_operator && !is_for_other_process && (processes.is_empty() || has_job_manager)
 }
 
+/// Reports an application that Docker restarts. The job then looks healthy, but has lost its state.
+fn check_restarted_service(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let is_restarted = known_compose_job_manager(subject)
+        .is_some_and(|process| process.role == Role::Application && process.is_restarted);
+    if !is_restarted || !has_checkpoints_without_ha(subject) {
+        return;
+    }
+    let Some(directory) = subject.set(CHECKPOINTS) else {
+        return;
+    };
+
+    let message = "high availability is off: when Docker restarts the JobManager, the job starts again without these checkpoints";
+    let lines = ha_lines_text(subject, HaMode::ZooKeeper);
+    findings.entry(Severity::Warning, directory, message).rests_on_missing().help(format!(
+        "add ZooKeeper, and set {lines} in each container; or remove `restart`, and after a crash start the job with `--fromSavepoint` and its latest checkpoint"
+    ));
+}
+
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    check_restarted_service(subject, findings);
+
     if !is_reported(subject) {
         return;
     }

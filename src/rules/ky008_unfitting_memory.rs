@@ -30,7 +30,8 @@ of the process.
 and 1728m. Other sizes must not conflict with these, unless the container sets its own.
 
 If the process starts without one of the options, fctl names this option. Otherwise it names the total size that is
-needed at least. For a TaskManager, that size leaves 128 MiB of heap for the tasks.
+needed at least. For a TaskManager, that size leaves 128 MiB of heap for the tasks. The help says so if a service mounts
+a configuration file that fctl could not read.
 
 The finding is an info if a search finds a file for Flink 1.9 or older, or if the repository gives the file to Apache
 Beam.
@@ -237,8 +238,23 @@ pub(super) fn written_name<'a>(subject: &Subject<'_>, option: &'a str) -> &'a st
     }
 }
 
-/// The command that shows the sizes, as the end of an advice.
+/// True if a service mounts a configuration file that fctl has not read, such as a generated one.
+fn has_unread_mount(subject: &Subject<'_>) -> bool {
+    let mut processes = subject.target.started.processes.iter();
+    let mut entries = subject.config.entries.iter();
+    subject.is_embedded
+        && processes.any(|p| {
+            p.service.is_some() && p.mounts_config() && p.config_source == ConfigSource::Unseen
+        })
+        && entries.all(|entry| entry.origin != Origin::OtherFile)
+}
+
+/// Where to find the other sizes, as the end of an advice.
 fn all_sizes_text(subject: &Subject<'_>) -> String {
+    if has_unread_mount(subject) {
+        return "; fctl could not read the mounted configuration file, whose sizes can change the result".to_owned();
+    }
+
     let name = &subject.source.name;
     if subject.is_embedded || name == "<stdin>" {
         return String::new();

@@ -25,6 +25,9 @@ unless `upgradeMode` is `last-state`. For an image that the project builds, the 
 In other manifests and in compose files, the rule compares JobManager and TaskManager, if their images are the Flink project's. A
 TaskManager does not register if only one of the two has Flink 1.18 or later, or if only one has Flink 2.
 
+In a compose file, a service that submits jobs or is named `sql-client` needs the minor version of the JobManager, unless both
+have Flink 2. A client sends its job as serialised Java objects, whose classes change between versions.
+
 fctl knows Flink 1.12 and later. For an older version, it makes only those checks that are right for all versions. It also
 reports memory sizes that the old version does not read: `jobmanager.memory.process.size` came with Flink 1.11, and
 `taskmanager.memory.process.size` with 1.10. KY001 then reports only typos in the most important options.

@@ -4,7 +4,7 @@
 use super::ky006_example_secrets::is_compose_file;
 use super::subject::Subject;
 use crate::config::Entry;
-use crate::config::manifest::{FaultKind, Object};
+use crate::config::manifest::{FaultKind, FlinkProcess, Object};
 use crate::config::masters::is_loopback;
 use crate::flink::ha::HaMode;
 use crate::flink::options;
@@ -196,6 +196,12 @@ pub(super) fn is_in_compose(subject: &Subject<'_>) -> bool {
     started.is_in_compose
         || processes.any(|process| process.service.is_some())
         || subject.is_embedded && is_compose_file(subject)
+}
+
+/// The JobManager of a compose file, if its image or a volume cannot add unknown options.
+pub(super) fn known_compose_job_manager<'a>(subject: &Subject<'a>) -> Option<&'a FlinkProcess> {
+    let job_manager = subject.target.started.job_manager_in_compose()?;
+    (!subject.is_embedded || job_manager.shows_configuration()).then_some(job_manager)
 }
 
 /// True if the only JobManager uses a ZooKeeper server on its own machine.

@@ -21,12 +21,13 @@ Compose files that start Flink:
 - `ports`, `volumes`, `environment` or a similar key is empty, or has a single value instead of a list.
 - An entry in the map of `depends_on` is empty.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
-  `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a directory above can use
+  `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a file beside or above it can use
   the names of other files.
 - A variable is written as for Spring or a shell, such as `${PORT:8081}`, or has a blank in front of its `=`.
 - `container_name` is set for a service with several containers, or for two services. If a script or a page asks for several
   TaskManagers with `--scale`, the finding is a warning.
 - A process of Flink and another service publish the same port of the host. This is a warning: Compose starts the other services.
+  The rule is silent if other services share three or more ports: people then start only a part of the file.
 - The directory in `build`, its Dockerfile, or a script or configuration that the Dockerfile copies does not exist. This is only
   checked in a Git repository, and only if Git does not ignore the file and no script or template creates it. A path
   that exists from the root of the repository is accepted, because `--project-directory` can make paths start there.
@@ -43,7 +44,8 @@ Compose files that start Flink:
 - The tag of Flink's image names a version of Java or Scala that the Flink version does not have, such as `1.17-java17`,
   or a patch release that does not exist, such as `1.18.3`.
 
-The rule reports the first double key or missing name. `docker compose -f` can merge files, so the rule is silent about
+The rule reports up to ten missing names, or the first double key of up to ten maps.
+`docker compose -f` can merge files, so the rule is silent about
 a missing name in an override file, and if another YAML file in the same directory or the one above defines the name. The rule still
 reports the name if a script or README starts the file alone, with `compose -f FILE up`.
 

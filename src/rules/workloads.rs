@@ -181,17 +181,23 @@ pub(super) fn report_unused_config_map(subject: &Subject<'_>, findings: &mut Fin
 /// KY019
 pub(super) fn report_other_version(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for (fault, kind) in faults(subject) {
-        if let WorkloadFault::OtherVersion {
-            job_manager,
-            task_manager,
-        } = kind
-        {
-            let message = format!(
+        let message = match kind {
+            WorkloadFault::OtherVersion {
+                job_manager,
+                task_manager,
+            } => format!(
                 "the TaskManager has `{task_manager}`, and the JobManager `{job_manager}`: with these Flink versions, no TaskManager registers"
-            );
-            findings
-                .at(Severity::Warning, fault.place, message)
-                .help("use the same image for both");
-        }
+            ),
+            WorkloadFault::OtherClientVersion {
+                client,
+                job_manager,
+            } => format!(
+                "this client has `{client}`, and the JobManager `{job_manager}`: jobs of another Flink version usually fail"
+            ),
+            _ => continue,
+        };
+        findings
+            .at(Severity::Warning, fault.place, message)
+            .help("use the same image for both");
     }
 }

@@ -21,6 +21,7 @@ mod clients_and_jars;
 mod cluster;
 mod command_secrets;
 mod complete_help;
+mod compose_clusters;
 mod compose_samples;
 mod compose_services;
 mod connectors;

@@ -1,5 +1,6 @@
 //! Checks faults of a compose file that depend on the files around it.
 
+use super::client_version::other_client_version;
 use super::containers::{DescribedContainer, read_text, services_of};
 use super::env_file::published_secret;
 use super::failing_build::{check_builds, other_version};
@@ -26,8 +27,8 @@ use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
 use crate::config::manifest::{
     ConfigSource, ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault,
-    ImageMaker, ImageVersion, JobFault, Manifest, Refusal, contains_any, file_name, merge_same,
-    names_of_size,
+    ImageMaker, ImageVersion, JobFault, Manifest, Refusal, Role, contains_any, file_name,
+    merge_same, names_of_size,
 };
 use crate::flink::Version;
 use crate::flink::options::INTERVAL;
@@ -183,8 +184,9 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
         FaultKind::UncheckedEnvFile { path } => fault.kind = published_secret(file, path)?,
         FaultKind::UncheckedJobCode { service } => fault.kind = job_directory_fault(file, service)?,
         FaultKind::UncheckedService { service } => {
-            fault.kind =
-                other_version(file, service).or_else(|| submission_fault(file, service))?;
+            fault.kind = other_version(file, service)
+                .or_else(|| submission_fault(file, service))
+                .or_else(|| other_client_version(file, service))?;
         }
         FaultKind::UncheckedClient {
             service,
@@ -223,8 +225,14 @@ fn complete_services(file: &ConfigFile, manifest: &mut Manifest, is_merged: impl
             forget_plugins(inner);
         }
 
-        inner.started.may_be_overridden =
-            inner.service().is_some() && depends_on_image_file(inner) && is_merged();
+        let is_restarted = inner
+            .started
+            .processes
+            .iter()
+            .any(|p| p.is_restarted && p.role == Role::Application);
+        inner.started.may_be_overridden = inner.service().is_some()
+            && (is_restarted || depends_on_image_file(inner))
+            && is_merged();
     }
 }
 

@@ -128,14 +128,6 @@ fn old_job(file: &ConfigFile, container: &DescribedContainer) -> Option<FaultKin
 
 /// Reports a TaskManager whose Flink version fits no JobManager of its compose file.
 pub(super) fn other_version(file: &ConfigFile, service: &str) -> Option<FaultKind> {
-    let known_image = |container: &DescribedContainer| {
-        let is_known = container.has_official_image
-            || container.built_image.is_some() && !container.build.as_ref()?.has_unknown_args;
-        container
-            .image
-            .clone()
-            .filter(|image| image.is_official && is_known)
-    };
     let task_manager = find_service(file, service).filter(|c| c.starts_task_manager())?;
     let services = services_of(&task_manager.path, &file.bounds);
     let job_managers: Vec<_> = services.iter().filter(|c| c.starts_job_manager()).collect();
@@ -143,7 +135,7 @@ pub(super) fn other_version(file: &ConfigFile, service: &str) -> Option<FaultKin
         return None;
     };
 
-    let (own, other) = (known_image(&task_manager)?, known_image(job_manager)?);
+    let (own, other) = (task_manager.official_base()?, job_manager.official_base()?);
     let is_sure = rpc_generation(&own) != rpc_generation(&other)
         && !may_be_merged(&task_manager.path, &file.bounds);
     is_sure.then_some(FaultKind::Workload(WorkloadFault::OtherVersion {

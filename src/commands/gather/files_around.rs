@@ -204,20 +204,26 @@ pub(super) fn may_be_merged(path: &Path, bounds: &Bounds) -> bool {
         || any_file_around(path, bounds, can_merge, merges_it)
 }
 
-/// True if a compose file in one of the directories above a file has it in its `include`.
+/// True if a compose file beside a file, or in a directory above, has it in its `include`.
 pub(super) fn is_included_from_above(path: &Path, bounds: &Bounds) -> bool {
-    const MOST_LEVELS: usize = 5;
+    const MOST_LEVELS: usize = 6;
 
-    let levels = path.ancestors().skip(2).take(MOST_LEVELS);
+    let levels = path.ancestors().skip(1).take(MOST_LEVELS);
     levels
         .filter(|level| bounds.contain_real_path(level))
         .any(|level| {
             let relative = path.strip_prefix(level).unwrap_or(path).to_string_lossy();
+            // A name without a directory is also the end of other paths.
+            let names_it = |line: &str| {
+                let mut words = line.split([' ', '"', '\'', ',', '[', ']']);
+                relative.contains('/') && line.contains(&*relative)
+                    || words.any(|word| word.trim_start_matches("./") == relative)
+            };
             let includes_it = |text: String| {
                 let mut lines = text
                     .lines()
                     .skip_while(|line| !line.starts_with("include:"));
-                lines.any(|line| line.contains(&*relative) && !line.trim_start().starts_with('#'))
+                lines.any(|line| names_it(line) && !line.trim_start().starts_with('#'))
             };
 
             let files = ProjectFiles::directly_in(level).files;

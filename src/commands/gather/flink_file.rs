@@ -1,6 +1,7 @@
 //! Reads a `flink-conf.yaml` or a `config.yaml`, whatever its name is.
 
 use super::assessed::{LoadOptions, LoadedConfig, build_target, overlay};
+use super::containers::{around, config_names};
 use super::file_text::{FileText, known_version};
 use super::job_version::old_job_version;
 use super::neighbours;
@@ -114,7 +115,35 @@ fn find_version(
         .or_else(|| options.agreed())
         .or_else(|| readers.version())
         .or_else(|| directory_version(readers.real_path.as_deref()?))
+        .or_else(|| version_of_other_mounts(readers, text))
         .or_else(of_jobs)
+}
+
+/// The version of the services that mount a file at a place such as `/tmp`, from which a script copies it.
+fn version_of_other_mounts(
+    readers: &FileReaders,
+    text: &FileText<'_>,
+) -> Option<(Version, FactSource)> {
+    let path = readers
+        .real_path
+        .as_deref()
+        .filter(|_| readers.is_empty())?;
+    let levels = around(path.parent()?, &text.file.bounds);
+    let containers = levels.iter().flat_map(|level| &level.containers);
+    let mut versions = containers
+        .filter(|c| {
+            c.files
+                .iter()
+                .any(|file| file.is_mount && file.host_path == path)
+        })
+        .filter_map(|container| container.version());
+
+    // The script can rename the file, so a version that reads another name says nothing about its syntax.
+    let (version, source) = versions.next()?;
+    let reads_name = config_names(version)
+        .iter()
+        .any(|name| path.ends_with(name));
+    (reads_name && versions.all(|(other, _)| other == version)).then_some((version, source))
 }
 
 /// The version of `flink-1.17.2/conf/flink-conf.yaml`: people keep the directory of the download.

@@ -87,14 +87,19 @@ pub(super) struct JobCode {
 }
 
 /// Notes what jobs do about checkpoints. Reading code takes long, so this function does it only
-/// if a configuration has an interval without a directory, or a local directory or an application without an interval.
+/// if a configuration has an interval or RocksDB without a directory, or a local directory or an
+/// application without an interval.
 pub(super) fn add_job_code(file: &ConfigFile, configs: &mut LoadedConfigs) {
     let code = LazyCell::new(|| JobCode::around(file));
     for loaded in configs.iter_mut().flatten() {
         let (lacks_interval, lacks_directory) = (lacks_interval(loaded), lacks_directory(loaded));
         let application = application_of(loaded).and_then(|job| code.checkpointing_file(job));
+        let has_job_without_storage = has_rocksdb_without_directory(loaded)
+            && code.has_checkpointing_job_for(file)
+            && code.names_no_storage();
 
         let started = &mut loaded.target.started;
+        started.has_job_without_storage = has_job_without_storage;
         started.checkpointing_application = application;
         started.has_checkpointing_job = lacks_interval && code.has_checkpointing_job_for(file);
         started.has_jobs_without_checkpoints =
@@ -110,11 +115,18 @@ enum ApplicationJob<'a> {
     Jar(&'a str),
 }
 
-/// The job of an application on Kubernetes, if no option decides whether it takes checkpoints.
+/// The job of an application, if no option decides whether it takes checkpoints.
 fn application_of(loaded: &LoadedConfig) -> Option<ApplicationJob<'_>> {
     let is_undecided =
         loaded.config.get(options::INTERVAL).is_none() && !loaded.settings.checkpointing.is_batch;
-    let object = loaded.target.object.as_ref().filter(|_| is_undecided)?;
+    if !is_undecided {
+        return None;
+    }
+
+    let Some(object) = &loaded.target.object else {
+        let job_manager = loaded.target.started.job_manager_in_compose()?;
+        return job_manager.job_class.as_deref().map(ApplicationJob::Class);
+    };
     if !object.is_deployment() {
         let job_manager = loaded.target.started.known_job_manager()?;
         return job_manager.job_class.as_deref().map(ApplicationJob::Class);
@@ -143,6 +155,14 @@ fn lacks_interval(loaded: &LoadedConfig) -> bool {
 fn lacks_directory(loaded: &LoadedConfig) -> bool {
     let mut names = options::CHECKPOINTS.iter();
     loaded.settings.checkpointing.is_on && names.all(|name| loaded.config.get(name).is_none())
+}
+
+fn has_rocksdb_without_directory(loaded: &LoadedConfig) -> bool {
+    let get = |name: &&str| loaded.config.get(name);
+    let mut backends = options::STATE_BACKEND.iter().filter_map(get);
+    loaded.target.started.job_manager_in_compose().is_some()
+        && backends.any(|entry| entry.text().trim().eq_ignore_ascii_case("rocksdb"))
+        && options::CHECKPOINTS.iter().all(|name| get(name).is_none())
 }
 
 impl JobCode {
@@ -213,12 +233,16 @@ impl JobCode {
 
     /// A job below `project` that turns checkpoints on, if no file of the repository says where they are stored.
     pub(super) fn job_without_storage(&self, project: &Path) -> Option<&PathBuf> {
-        let is_complete = self.files_with_interval.is_some();
         let job = self
             .checkpointing_jobs
             .iter()
             .find(|job| job.starts_with(project));
-        job.filter(|_| is_complete && !self.sets_storage && !self.has_directory_option)
+        job.filter(|_| self.names_no_storage())
+    }
+
+    fn names_no_storage(&self) -> bool {
+        let is_complete = self.files_with_interval.is_some();
+        is_complete && !self.sets_storage && !self.has_directory_option
     }
 
     /// The name of the job's file, if it turns checkpoints on. A jar stands for all jobs in the directory

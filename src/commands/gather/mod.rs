@@ -11,6 +11,7 @@ mod cache;
 mod chart;
 mod chart_files;
 mod chart_releases;
+mod client_version;
 pub(crate) mod cluster;
 mod cluster_slots;
 mod compose_checks;

@@ -297,7 +297,7 @@ impl FileReaders {
 
         // The cluster to which a client submits its jobs has further options.
         let mut added = AddedOptions::default();
-        if !self.readers.is_empty() && self.readers.iter().all(FileReader::is_sql_client) {
+        if !self.readers.is_empty() && self.readers.iter().all(|r| r.container.is_sql_client()) {
             added.completeness = Completeness::Part;
         }
 
@@ -384,11 +384,6 @@ impl FileReader {
         let directory = self.file.host_path.parent();
         let exists = |name: &&str| directory.is_some_and(|path| path.join(name).exists());
         is_directory && !LOG_FILES.iter().any(exists)
-    }
-
-    fn is_sql_client(&self) -> bool {
-        let mut command = self.container.variables.command.iter();
-        self.container.role.is_none() && command.any(|word| word.contains("sql-client.sh"))
     }
 
     fn role(&self) -> Option<Role> {
@@ -533,6 +528,22 @@ pub(super) fn has_old_file(file: &ConfigFile, service: &str) -> bool {
 }
 
 impl DescribedContainer {
+    /// Such a service often only waits for `docker exec`, so its name counts, too.
+    pub(super) fn is_sql_client(&self) -> bool {
+        let mut command = self.variables.command.iter();
+        let is_named = self.service.replace('_', "-").ends_with("sql-client");
+        self.role.is_none() && (is_named || command.any(|word| word.contains("sql-client.sh")))
+    }
+
+    /// The image of the Flink project that a service uses or builds on, if that is certain.
+    pub(super) fn official_base(&self) -> Option<ImageVersion> {
+        let is_known = self.has_official_image
+            || self.built_image.is_some() && !self.build.as_ref()?.has_unknown_args;
+        self.image
+            .clone()
+            .filter(|image| image.is_official && is_known)
+    }
+
     /// The Flink version of its image.
     pub(super) fn version(&self) -> Option<(Version, FactSource)> {
         let file_name = self.image_file.file_name().unwrap_or_default();

@@ -255,7 +255,7 @@ impl FlinkChart {
                 inner
                     .started
                     .faults
-                    .retain(|fault| !is_about_missing_part(&fault.kind));
+                    .retain(|fault| !self.may_other_values_remove(&fault.kind));
             }
             self.mark_options_of_plain_files(&source, inner);
         }
@@ -269,6 +269,15 @@ impl FlinkChart {
             }
         }
         Some((configs, operator_defaults))
+    }
+
+    /// A release has the project's values already, so a wrong value in it stays wrong.
+    fn may_other_values_remove(&self, kind: &FaultKind) -> bool {
+        let is_release = self.rendering.values_file.is_some();
+        match kind {
+            FaultKind::Workload(fault) if is_release && fault.is_about_written_value() => false,
+            _ => is_about_missing_part(kind),
+        }
     }
 
     /// A `flink-conf.yaml` that a template inserts with `.Files` is also checked alone.

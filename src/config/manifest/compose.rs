@@ -353,6 +353,15 @@ pub(super) fn read_service(
             process.config_source
         },
         service: Some(name.to_owned()),
+        is_restarted: service
+            .get("restart")
+            .and_then(Part::text)
+            .is_some_and(|policy| {
+                matches!(
+                    policy.split(':').next(),
+                    Some("always" | "on-failure" | "unless-stopped")
+                )
+            }),
         is_built: file.is_built(service),
         replicas: replicas.and_then(PlacedText::of),
         has_own_network: file.has_own_network(name, service),

@@ -14,7 +14,10 @@ use std::collections::{HashMap, HashSet};
 /// At most this many parts of a file are searched.
 const MOST_PARTS: usize = 100_000;
 
-/// The first reason of each kind why Docker Compose refuses a file. Empty for a file of another program.
+/// At most this many double keys or undefined names are reported.
+const MOST_NAMES: usize = 10;
+
+/// The reasons why Docker Compose refuses a file. Empty for a file of another program.
 pub(super) fn find_refusals(root: Part<'_>) -> Vec<ContainerFault> {
     let fault = |(refusal, place)| ContainerFault::new(FaultKind::RefusedFile(refusal), place);
     if let Some(place) = top_level_flink_service(root) {
@@ -27,20 +30,23 @@ pub(super) fn find_refusals(root: Part<'_>) -> Vec<ContainerFault> {
         return Vec::new();
     };
 
-    // A wrong structure can be the cause of other faults.
     let parts = all_parts(root);
-    let refusals = match first_in_file(&parts, double_key).or_else(|| schema_refusal(root)) {
-        Some(refusal) => vec![Some(refusal)],
-        None => vec![
-            first_in_file(&parts, foreign_syntax),
-            blank_behind_name(services),
-            undefined_name(root, services),
-            shared_name(services),
-            shared_port(services),
-        ],
-    };
+    let mut refusals = double_keys(&parts);
+    if refusals.is_empty() {
+        refusals.extend(schema_refusal(root));
+    }
 
-    let mut faults: Vec<ContainerFault> = refusals.into_iter().flatten().map(fault).collect();
+    // A wrong structure can be the cause of other faults.
+    if refusals.is_empty() {
+        let variables = parts.iter().copied().filter_map(foreign_syntax);
+        refusals.extend(variables.min_by_key(|(_, place)| place.start));
+        refusals.extend(blank_behind_name(services));
+        refusals.extend(undefined_names(root, services));
+        refusals.extend(shared_name(services));
+        refusals.extend(shared_port(services));
+    }
+
+    let mut faults: Vec<ContainerFault> = refusals.into_iter().map(fault).collect();
     for fault in &mut faults {
         add_further_uses(fault, services);
     }
@@ -77,12 +83,12 @@ fn all_parts(root: Part<'_>) -> Vec<Part<'_>> {
     parts
 }
 
-fn first_in_file(
-    parts: &[Part<'_>],
-    find: fn(Part<'_>) -> Option<(Refusal, Span)>,
-) -> Option<(Refusal, Span)> {
-    let refusals = parts.iter().copied().filter_map(find);
-    refusals.min_by_key(|(_, place)| place.start)
+/// One key for each map, in the order of the file. A lost line can double all keys of a service.
+fn double_keys(parts: &[Part<'_>]) -> Vec<(Refusal, Span)> {
+    let mut refusals: Vec<_> = parts.iter().copied().filter_map(double_key).collect();
+    refusals.sort_by_key(|(_, place)| place.start);
+    refusals.truncate(MOST_NAMES);
+    refusals
 }
 
 /// The first key that stands twice in a map.
@@ -100,19 +106,28 @@ struct Reference<'a> {
     part: Part<'a>,
 }
 
-/// The first service, volume or network that a service uses and the file does not define.
-fn undefined_name(root: Part<'_>, services: Part<'_>) -> Option<(Refusal, Span)> {
-    // Other files can define it.
+/// The first use of each service, volume or network that the file does not define.
+fn undefined_names(root: Part<'_>, services: Part<'_>) -> Vec<(Refusal, Span)> {
+    // Other files can define them.
     if root.get("include").is_some() {
-        return None;
+        return Vec::new();
     }
 
-    active(services).find_map(|(service_name, service)| {
-        let missing = references(service).into_iter().find(|reference| {
-            let section = root.get(reference.section);
-            let is_defined = section.is_some_and(|section| section.get(&reference.name).is_some());
-            !reference.name.is_empty() && !is_defined
-        })?;
+    let mut seen = HashSet::new();
+    let uses = active(services).flat_map(|(name, service)| {
+        references(service)
+            .into_iter()
+            .map(move |reference| (name, service, reference))
+    });
+    let undefined = uses.filter(|(_, _, reference)| {
+        let section = root.get(reference.section);
+        let is_defined = section.is_some_and(|section| section.get(&reference.name).is_some());
+        !reference.name.is_empty()
+            && !is_defined
+            && seen.insert((reference.section, reference.name.clone()))
+    });
+
+    let refusals = undefined.filter_map(|(service_name, service, missing)| {
         let joined: Vec<String> = names(service, "networks").map(resolved).collect();
         let refusal = Refusal::Undefined {
             service: service_name.text()?.to_owned(),
@@ -124,7 +139,8 @@ fn undefined_name(root: Part<'_>, services: Part<'_>) -> Option<(Refusal, Span)>
                 .collect(),
         };
         Some((refusal, missing.part.span()))
-    })
+    });
+    refusals.take(MOST_NAMES).collect()
 }
 
 /// The first `container_name` of a service with several containers, or of a second service.
@@ -141,6 +157,11 @@ fn shared_name(services: Part<'_>) -> Option<(Refusal, Span)> {
 
 /// The first port of the host that a process of Flink and another service both publish.
 fn shared_port(services: Part<'_>) -> Option<(Refusal, Span)> {
+    /// If other services share so many ports, the file is a catalogue from which people choose.
+    const PORTS_OF_CATALOGUE: usize = 3;
+
+    let mut refusal = None;
+    let mut other_shared_ports = HashSet::new();
     let mut owners: HashMap<u16, (&str, Part<'_>)> = HashMap::new();
     let started = active(services).filter(|(_, service)| !may_publish_nothing(*service));
 
@@ -150,11 +171,14 @@ fn shared_port(services: Part<'_>) -> Option<(Refusal, Span)> {
             let (owner, first) = *owners.entry(port).or_insert((name, service));
             if owner != name && (starts_process(first) || starts_process(service)) {
                 let services = [owner.to_owned(), name.to_owned()];
-                return Some((Refusal::SharedPort { port, services }, place));
+                refusal.get_or_insert((Refusal::SharedPort { port, services }, place));
+            } else if owner != name {
+                other_shared_ports.insert(port);
             }
         }
     }
-    None
+
+    refusal.filter(|_| other_shared_ports.len() < PORTS_OF_CATALOGUE)
 }
 
 /// 8082 for `8082:8081`. `None` for a variable, a range, one address of the host, and UDP.

@@ -88,6 +88,8 @@ pub struct FlinkProcess {
     pub calls_itself: bool,
     /// True if a shell runs other commands first. They can add jars, and change who owns a directory.
     pub is_prepared: bool,
+    /// True if Docker starts the container of a service again after a crash.
+    pub is_restarted: bool,
     /// True if a compose file builds the image.
     pub is_built: bool,
     /// The options that the arguments of the container set, or should set.

@@ -38,10 +38,22 @@ fn may_build_flink(text: &str) -> bool {
         && contains_any(text, &[" flink", "-flink", "/flink", "_flink", "pyflink"])
 }
 
+/// True for a pod with an image such as `shop/orders-flink:1`.
+fn has_pod_with_flink(text: &str) -> bool {
+    text.contains("flink:")
+        && text.contains("containers:")
+        && text
+            .lines()
+            .any(|line| line.contains("image:") && line.contains("flink:"))
+}
+
 /// Every configuration in a file that is not a configuration itself.
 pub fn find(text: &str) -> Manifest {
     let mut manifest = Manifest::default();
-    if !contains_any(text, &NAMES) && !contains_any(text, &FURTHER_WORDS) && !may_build_flink(text)
+    if !contains_any(text, &NAMES)
+        && !contains_any(text, &FURTHER_WORDS)
+        && !may_build_flink(text)
+        && !has_pod_with_flink(text)
     {
         return manifest;
     }

@@ -38,7 +38,7 @@ pub struct StartedProcesses {
     /// The name of the configuration file, if that container mounts it without its directory.
     pub only_mounted_file: Option<&'static str>,
     /// True if Docker Compose may merge the file with another one. Only looked up for options
-    /// that can conflict with those of the image.
+    /// that can conflict with those of the image, and for an application that Docker restarts.
     pub may_be_overridden: bool,
     /// What is wrong with containers of the file. Only one configuration of the file has them.
     pub faults: Vec<ContainerFault>,
@@ -66,7 +66,7 @@ pub struct StartedProcesses {
     /// True if the code of a job in the same repository turns checkpoints on. Only looked up for containers
     /// that have a local directory for them, and no interval.
     pub has_checkpointing_job: bool,
-    /// The name of the file with the job of an application on Kubernetes, if its code turns checkpoints on.
+    /// The name of the file with the job of an application, if its code turns checkpoints on.
     /// Only looked up if no option does that.
     pub checkpointing_application: Option<String>,
     /// True if the repository has the code of jobs, and none of them turns checkpoints on. Looked up for the
@@ -75,6 +75,9 @@ pub struct StartedProcesses {
     /// True if the code of a job in the same repository says where checkpoints are stored. Only looked up
     /// for a configuration that turns them on without a directory.
     pub has_job_with_storage: bool,
+    /// True if a job turns checkpoints on, and no file of the repository names a directory for them. Only
+    /// looked up for a JobManager with RocksDB in a compose file.
+    pub has_job_without_storage: bool,
     /// What the service account of the JobManager may do. `None` if the files do not show it.
     pub permissions: Option<Vec<Permission>>,
     /// What the account `default` may do, if the JobManager has another one and a TaskManager has none.
@@ -112,6 +115,13 @@ impl StartedProcesses {
     pub fn known_job_manager(&self) -> Option<&FlinkProcess> {
         let process = self.main_process()?.as_ref();
         (process.is_job_manager() && process.shows_configuration()).then_some(process)
+    }
+
+    /// The only JobManager, if a compose file starts it directly and shows all of its arguments.
+    pub fn job_manager_in_compose(&self) -> Option<&FlinkProcess> {
+        let process = self.main_process()?.as_ref();
+        let is_plain = process.shows_arguments && !process.is_prepared && !self.may_be_overridden;
+        (process.is_job_manager() && process.service.is_some() && is_plain).then_some(process)
     }
 
     /// The service account of the JobManager. `object` is the one around the configuration.

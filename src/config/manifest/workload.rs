@@ -332,6 +332,7 @@ impl ContainerSetup<'_> {
             has_own_network: true,
             has_own_localhost: false,
             job_class: job_class(arguments),
+            is_restarted: false,
             uses_host_network: false,
             uses_dns_of_node: false,
             calls_itself: image_maker == ImageMaker::Flink

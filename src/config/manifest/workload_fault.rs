@@ -54,6 +54,8 @@ pub enum WorkloadFault {
         job_manager: String,
         task_manager: String,
     },
+    /// The images of a client and its JobManager have different Flink versions.
+    OtherClientVersion { client: String, job_manager: String },
     /// `ENABLE_BUILT_IN_PLUGINS` has this value, and the name of the image has no Flink version. The caller
     /// compares the jars with the base of the project's Dockerfiles.
     PluginsOfOwnImage { jars: String },
@@ -140,6 +142,21 @@ pub enum SecurityFault {
 }
 
 impl WorkloadFault {
+    /// True for a wrong address or image that the object spells out.
+    pub const fn is_about_written_value(&self) -> bool {
+        match self {
+            Self::Pod {
+                fault: PodFault::Address(mistake),
+                ..
+            } => matches!(
+                mistake,
+                AddressMistake::NoHost { .. } | AddressMistake::OtherHost { .. }
+            ),
+            Self::InvalidImage { .. } => true,
+            _ => false,
+        }
+    }
+
     /// True if other values of a chart, or the base of a patch, can remove the fault.
     pub const fn rests_on_missing(&self) -> bool {
         !matches!(self, Self::UnknownField { .. } | Self::Refused { .. })
