@@ -83,7 +83,7 @@ fn texts(fault: &PythonFault) -> (String, String) {
         PythonFault::EventTime(fault) => event_time_texts(*fault),
         PythonFault::NoWatermarkStrategy => (
             "`from_source` needs a watermark strategy: with `None`, the job does not start",
-            "write `WatermarkStrategy.no_watermarks()`, and import that class from `pyflink.common`; the call also needs a `source_name`",
+            "write `WatermarkStrategy.no_watermarks()` (before 1.16, `for_monotonous_timestamps()`), and import that class from `pyflink.common`; the call also needs a `source_name`",
         ),
         PythonFault::DurationForWindow => (
             "a window of PyFlink takes a `Time`: with a `Duration`, the job does not start",
@@ -141,7 +141,7 @@ const fn event_time_texts(fault: EventTimeFault) -> (&'static str, &'static str)
     match fault {
         EventTimeFault::IgnoredAssigner => (
             "`from_source` ignores an assigner in Python: windows and timers get only the source's own timestamps",
-            "give `from_source` `WatermarkStrategy.no_watermarks()`, and this strategy to `assign_timestamps_and_watermarks` of a stream whose records the assigner can read; the assigner must be set last, and be an object with `extract_timestamp`",
+            "also give this strategy to `assign_timestamps_and_watermarks` of a stream whose records the assigner can read; the assigner must be set last, and be an object with `extract_timestamp`",
         ),
         EventTimeFault::DroppedAssigner => (
             "since PyFlink 1.16, this method drops the assigner: the records do not get its timestamps",

@@ -51,7 +51,7 @@ const MISTAKES: [Mistake; 32] = [
         since: "1.16",
     },
     Mistake {
-        code: "from pyflink.datastream.connectors import NumberSequenceSource\ns = WatermarkStrategy.for_monotonous_timestamps().with_timestamp_assigner(AtSeven())\nenv.from_source(NumberSequenceSource(1, 2), <s|WatermarkStrategy.no_watermarks()>, 'a')<|.assign_timestamps_and_watermarks(s)>.key_by(str).process(ExpectSeven()).print()",
+        code: "from pyflink.datastream.connectors import NumberSequenceSource\ns = WatermarkStrategy.for_monotonous_timestamps().with_timestamp_assigner(AtSeven())\nenv.from_source(NumberSequenceSource(1, 2), s, 'a')<|.assign_timestamps_and_watermarks(s)>.key_by(str).process(ExpectSeven()).print()",
         error: "AssertionError: another timestamp",
         since: "1.13",
     },
@@ -148,7 +148,7 @@ const MISTAKES: [Mistake; 32] = [
     Mistake {
         code: "from pyflink.datastream.connectors import NumberSequenceSource\nenv.from_source(NumberSequenceSource(1, 2), <None|WatermarkStrategy.no_watermarks()>, 'a').print()",
         error: "_j_watermark_strategy",
-        since: "1.13",
+        since: "1.16",
     },
     Mistake {
         code: "class Copy(FlatMapFunction):\n  def flat_map(self, value<, out|>):\n    yield value\nwords.flat_map(Copy()).print()",
@@ -234,7 +234,7 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
         warning MA032: since PyFlink 1.16, this method drops the assigner: the records do not get its timestamps
           call `with_timestamp_assigner` last; it needs an object with `extract_timestamp(self, value, record_timestamp)`
         warning MA032: `from_source` ignores an assigner in Python: windows and timers get only the source's own timestamps
-          give `from_source` `WatermarkStrategy.no_watermarks()`, and this strategy to `assign_timestamps_and_watermarks` of a stream whose records the assigner can read; the assigner must be set last, and be an object with `extract_timestamp`
+          also give this strategy to `assign_timestamps_and_watermarks` of a stream whose records the assigner can read; the assigner must be set last, and be an object with `extract_timestamp`
         warning MA032: PyFlink's `DataStream` has no method `keyBy`: this call fails
           did you mean `key_by`?
         warning MA032: PyFlink's `Types` has no method `DICT`: this call fails
@@ -260,7 +260,7 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
         warning MA032: PyFlink cannot run a source that is written in Python: the job does not start
           use a connector, and let a separate program write to it; a few records can also come from a `flat_map` behind `env.from_collection([0])`
         warning MA032: `from_source` needs a watermark strategy: with `None`, the job does not start
-          write `WatermarkStrategy.no_watermarks()`, and import that class from `pyflink.common`; the call also needs a `source_name`
+          write `WatermarkStrategy.no_watermarks()` (before 1.16, `for_monotonous_timestamps()`), and import that class from `pyflink.common`; the call also needs a `source_name`
         warning MA032: PyFlink gives this method no collector: the job fails when it calls the method
           delete this parameter, and emit each result with `yield value`
         warning MA032: the context of PyFlink has no `output`: this call fails, and the side output gets nothing
