@@ -62,7 +62,7 @@ impl JobLanguage {
         let statements = self.statements(text);
         let mut harmless: Vec<Span> = statements
             .iter()
-            .flat_map(SqlStatement::harmless_places)
+            .flat_map(|statement| statement.harmless_places(text))
             .collect();
         harmless.sort_unstable();
 

@@ -99,8 +99,9 @@ fn check_restarted_service(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
     let message = "high availability is off: when Docker restarts the JobManager, the job starts again without these checkpoints";
     let lines = ha_lines_text(subject, HaMode::ZooKeeper);
+    let hint = storage_hint_text(subject);
     findings.entry(Severity::Warning, directory, message).rests_on_missing().help(format!(
-        "add ZooKeeper, and set {lines} in each container; or remove `restart`, and after a crash start the job with `--fromSavepoint` and its latest checkpoint"
+        "add ZooKeeper, and set {lines} in each container{hint}; or remove `restart`, and after a crash start the job with `--fromSavepoint` and its latest checkpoint"
     ));
 }
 

@@ -124,7 +124,7 @@ fn step_message_and_help(fault: &StepFault) -> (String, String) {
         ),
         StepFault::PythonWithoutPip => (
             "this option compiles Python without pip, which a later command calls: Docker cannot build the image".to_owned(),
-            "delete the option; `make install` then installs `pip3`",
+            "delete the option, and call `pip3` instead of `pip`",
         ),
         StepFault::JarWithoutClasses(ending) => (
             format!("a `{ending}` has no compiled classes: jobs cannot use this connector"),

@@ -26,7 +26,8 @@ Each `.py` file that imports from PyFlink, if you name it or `--recursive` finds
 - A function sets a timer, and its `on_timer` neither yields nor returns a value. That fails since PyFlink 1.14.
 - `from_source` gets `None` as its watermark strategy.
 - A window gets a `Duration`, or a watermark strategy gets a `Time`.
-- It calls a method that a common class of PyFlink lacks, or with arguments whose number or names do not fit. The file must show
+- It calls a method that does not exist, or with arguments whose number or names do not fit. fctl knows the methods of environments
+  and their settings, streams, time windows, types, `KafkaSource` and `KafkaSink`, but not those of `Table`. The file must show
   where the object comes from: parameters and fields are not followed. Calls that the job only tries are left out.
 - A timestamp assigner is a plain function, or `with_idleness` or `with_watermark_alignment` behind it drops it (since 1.16).
 - Only `from_source` gets the assigner, and the job has a window or a timer for event time. PyFlink never calls such an assigner.

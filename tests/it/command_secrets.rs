@@ -110,3 +110,14 @@ fn a_password_needs_no_flag_and_can_look_like_one() {
         mysql -p****** && curl -fsSL /a && login -k******"#]]
     .assert_eq(&lines.join("\n"));
 }
+
+#[test]
+fn an_argument_for_the_operator_can_look_like_a_flag() {
+    let text = "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nspec: {job: {args: [--key1, --abc1, --s3.path]}}";
+    let places = fctl::config::manifest::argument_secrets(text);
+    let hidden: Vec<&str> = places
+        .iter()
+        .map(|place| &text[place.start..place.end])
+        .collect();
+    assert_eq!(hidden, ["--abc1"]);
+}

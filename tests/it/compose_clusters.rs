@@ -76,7 +76,11 @@ fn each_undefined_name_and_each_map_with_a_double_key_is_reported() {
 #[test]
 fn a_file_that_its_neighbour_includes_can_use_other_names() {
     let compose = cluster("", "command: jobmanager, depends_on: [owl]");
-    for (path, expected) in [("./compose.yaml", 0), ("owl/compose.yaml", 1)] {
+    for (path, expected) in [
+        ("./compose.yaml", 0),
+        ("owl/compose.yaml", 1),
+        ("a.yaml\nscript: lint compose.yaml", 1),
+    ] {
         let all = format!("include:\n  - {path}\n");
         assert_eq!(count("MA020:", &compose, &[("all.yaml", &all)]), expected);
     }
@@ -98,6 +102,11 @@ fn a_client_needs_the_version_of_its_cluster() {
     for (version, client, expected) in [
         ("1.18.1", "sql-client: {image: 'flink:1.20'}", 1),
         ("1.18.1", "sql-client: {image: 'flink:1.18.0'}", 0),
+        (
+            "1.18.1",
+            "a: {image: 'flink:1.20', command: sql-client.sh gateway -e b}",
+            0,
+        ),
         ("2.1", "sql-client: {image: 'flink:2.0'}", 0),
         (
             "1.18.1",

@@ -114,6 +114,7 @@ fn sources_are_no_connector() {
         "no compiled classes",
         &[
             ("-sources", ""),
+            ("RUN", "COPY *.jar /opt/flink/lib/\nRUN"),
             (
                 "wget",
                 "wget https://a.example/flink-connector-wren-1.0.jar",
@@ -150,6 +151,9 @@ fn a_python_job_needs_java() {
         ("COPY wren.py /app/", JOB, true),
         ("COPY . .", "from pyflink.common import Row\n", false),
         ("COPY . .\nRUN apt install default-jre", JOB, false),
+        ("COPY . .\nRUN ./setup", JOB, false),
+        ("COPY . .\nRUN make all", JOB, false),
+        ("COPY . .\nRUN apt-get install $(grep a list)", JOB, false),
         ("COPY . .\nRUN sh setup.sh", JOB, false),
     ] {
         let dockerfile = format!(
@@ -157,6 +161,15 @@ fn a_python_job_needs_java() {
         );
         let report = findings(&[("Dockerfile", &dockerfile), ("wren.py", script)]);
         assert_eq!(report.contains("has no Java"), is_reported, "{steps}");
+
+        let compose = (
+            "compose.yaml",
+            "services: {a: {environment: [JAVA_HOME=/jvm]}}",
+        );
+        assert_eq!(
+            findings(&[("Dockerfile", &dockerfile), ("wren.py", script), compose]),
+            ""
+        );
     }
 }
 
@@ -164,5 +177,5 @@ fn a_python_job_needs_java() {
 fn a_search_leaves_out_drafts() {
     let text = "FROM flink:2.2\nRUN apt-get update\n";
     assert_eq!(findings(&[("draft/Dockerfile", text)]), "");
-    assert_ne!(findings(&[("image/Dockerfile", text)]), "");
+    assert_ne!(findings(&[("Dockerfile.draft-orders", text)]), "");
 }

@@ -95,6 +95,7 @@ mod pod_specs;
 mod ports_and_images;
 mod project_facts;
 mod python_jobs;
+mod python_mistakes;
 mod readers;
 mod recovery;
 mod refused_files;

@@ -2,200 +2,11 @@
 
 use crate::given_files::repository;
 use crate::plain_pods::findings;
+use crate::python_mistakes::{MISTAKES, Mistake, START};
 use crate::support::fctl;
 use expect_test::expect;
 use fctl::flink::job_source::added_jars;
 use std::process::Command;
-
-const START: &str = include_str!("../pyflink/start.py");
-
-/// A job with `<wrong|right>` at each place that the help changes.
-struct Mistake {
-    code: &'static str,
-    /// A part of PyFlink's own error.
-    error: &'static str,
-    /// The oldest PyFlink for which the job is written.
-    since: &'static str,
-}
-
-impl Mistake {
-    /// The wrong job and the right one.
-    fn jobs(&self) -> [String; 2] {
-        [0, 1].map(|choice| {
-            let parts = self
-                .code
-                .split(['<', '>'])
-                .map(|part| part.split('|').nth(choice).unwrap_or(part));
-            format!(
-                "{START}{}\nenv.execute('wren')\n",
-                parts.collect::<String>()
-            )
-        })
-    }
-}
-
-const MISTAKES: [Mistake; 32] = [
-    Mistake {
-        code: "class Later(KeyedProcessFunction):\n  def process_element(self, value, ctx):\n    ctx.timer_service().register_event_time_timer(1)\n  def on_timer(self, time, ctx):\n    <pass|yield from ()>\nwords.key_by(str).process(Later()).print()",
-        error: "'NoneType' object is not iterable",
-        since: "1.14",
-    },
-    Mistake {
-        code: "words.assign_timestamps_and_watermarks(WatermarkStrategy.for_monotonous_timestamps().with_timestamp_assigner(<lambda a, b: 7|AtSeven()>)).key_by(str).process(ExpectSeven()).print()",
-        error: "no attribute 'extract_timestamp'",
-        since: "1.12",
-    },
-    Mistake {
-        code: "from pyflink.common import Duration\nd = Duration.of_seconds(9)\ndef strategy():\n  return (WatermarkStrategy.for_monotonous_timestamps()<|.with_idleness(d)>.with_timestamp_assigner(AtSeven())<.with_idleness(d)|>)\nwords.assign_timestamps_and_watermarks(strategy()).key_by(str).process(ExpectSeven()).print()",
-        error: "AssertionError: another timestamp",
-        since: "1.16",
-    },
-    Mistake {
-        code: "from pyflink.datastream.connectors import NumberSequenceSource\ns = WatermarkStrategy.for_monotonous_timestamps().with_timestamp_assigner(AtSeven())\nenv.from_source(NumberSequenceSource(1, 2), s, 'a')<|.assign_timestamps_and_watermarks(s)>.key_by(str).process(ExpectSeven()).print()",
-        error: "AssertionError: another timestamp",
-        since: "1.13",
-    },
-    Mistake {
-        code: "words.map(str).<keyBy|key_by>(str).print()",
-        error: "no attribute 'keyBy'",
-        since: "1.12",
-    },
-    Mistake {
-        code: "words.map(str, Types.<DICT|PICKLED_BYTE_ARRAY>()).print()",
-        error: "no attribute 'DICT'",
-        since: "1.12",
-    },
-    Mistake {
-        code: "words.map(str, <type_info|output_type>=Types.STRING()).print()",
-        error: "keyword argument 'type_info'",
-        since: "1.12",
-    },
-    Mistake {
-        code: "env.get_config().set_parallelism(<|1>)\nwords.print()",
-        error: "missing 1 required",
-        since: "1.12",
-    },
-    Mistake {
-        code: "env.get_config().set_parallelism(1<, 2|>)\nwords.print()",
-        error: "3 were given",
-        since: "1.12",
-    },
-    Mistake {
-        code: "from pyflink.common import Duration, Time\nWatermarkStrategy.for_bounded_out_of_orderness(<Time.|Duration.of_>seconds(1))\nwords.print()",
-        error: "_j_duration",
-        since: "1.16",
-    },
-    Mistake {
-        code: "from pyflink.common import Duration, Time\nWatermarkStrategy.no_watermarks().with_idleness(<Time.|Duration.of_>seconds(1))\nwords.print()",
-        error: "_j_duration",
-        since: "1.16",
-    },
-    Mistake {
-        code: "from pyflink.common import Duration, Time\nfrom pyflink.datastream.window import *\nTumblingEventTimeWindows.of(<Duration.of_|Time.>seconds(1))\nwords.print()",
-        error: "to_milliseconds",
-        since: "1.16",
-    },
-    Mistake {
-        code: "from pyflink.common import Duration, Time\nfrom pyflink.datastream.window import *\nEventTimeSessionWindows.with_gap(<Duration.of_|Time.>seconds(1))\nwords.print()",
-        error: "to_milliseconds",
-        since: "1.16",
-    },
-    Mistake {
-        code: "class Copy(ProcessFunction):\n  def process_element(self, value, ctx):\n    <return ctx.collect(value)|yield value>\nwords.process(Copy()).print()",
-        error: "no attribute 'collect'",
-        since: "1.12",
-    },
-    Mistake {
-        code: "import json\nclass Copy(ProcessFunction):\n  def process_element(self, value, ctx):\n    <return|yield> json.dumps(value)\nwords.process(Copy()).map(lambda text: text[1]).print()",
-        error: "string index out of range",
-        since: "1.12",
-    },
-    Mistake {
-        code: "from pyflink.<common|datastream> import CheckpointingMode\nwords.print()",
-        error: "ImportError",
-        since: "1.12",
-    },
-    Mistake {
-        code: "words.map(lambda word: word<|, output_type=Types.STRING()>).add_sink(string_sink())",
-        error: "[B cannot be cast",
-        since: "1.12",
-    },
-    Mistake {
-        code: "parts = words.flat_map(lambda word: [word]<|, output_type=Types.STRING()>)\nparts.filter(bool).name('a').add_sink(string_sink())",
-        error: "[B cannot be cast",
-        since: "1.13",
-    },
-    Mistake {
-        code: "class Copy(KeyedProcessFunction):\n  def process_element(self, value, ctx):\n    yield value\nwords.key_by(lambda word: word).process(Copy()<|, output_type=Types.STRING()>).add_sink(string_sink())",
-        error: "[B cannot be cast",
-        since: "1.12",
-    },
-    Mistake {
-        code: "class Store(<Sink|Map>Function):\n  def __init__(self):\n    pass\n  def <invoke|map>(self, value):\n    pass\nwords.<add_sink|map>(Store())",
-        error: "_j_function",
-        since: "1.12",
-    },
-    Mistake {
-        code: "words.map(str).<add_sink|map>(lambda word: word)",
-        error: "get_java_function",
-        since: "1.12",
-    },
-    Mistake {
-        code: "class Sensor(<Source|FlatMap>Function):\n  def <run|flat_map>(self, start):\n    yield 1\nenv.<add_source|from_collection([0]).flat_map>(Sensor()).print()",
-        error: "source_func",
-        since: "1.12",
-    },
-    Mistake {
-        code: "from pyflink.datastream.connectors import NumberSequenceSource\nenv.from_source(NumberSequenceSource(1, 2), <None|WatermarkStrategy.no_watermarks()>, 'a').print()",
-        error: "_j_watermark_strategy",
-        since: "1.16",
-    },
-    Mistake {
-        code: "class Copy(FlatMapFunction):\n  def flat_map(self, value<, out|>):\n    yield value\nwords.flat_map(Copy()).print()",
-        error: "argument: 'out'",
-        since: "1.12",
-    },
-    Mistake {
-        code: "class Copy(ProcessFunction):\n  def process_element(self, value, ctx<, out|>):\n    yield value\nwords.process(Copy()).print()",
-        error: "argument: 'out'",
-        since: "1.12",
-    },
-    Mistake {
-        code: "class Later(KeyedProcessFunction):\n  def process_element(self, value, ctx):\n    ctx.timer_service().register_event_time_timer(1)\n  def on_timer(self, time, ctx<, out|>):\n    yield time\nwords.key_by(lambda word: word).process(Later()).print()",
-        error: "argument: 'out'",
-        since: "1.13",
-    },
-    Mistake {
-        code: "class Both(CoProcessFunction):\n  def process_element1(self, value, ctx<, out|>):\n    yield value\n  def process_element2(self, value, ctx<, out|>):\n    yield value\nwords.connect(words).process(Both()).print()",
-        error: "argument: 'out'",
-        since: "1.16",
-    },
-    Mistake {
-        code: "from pyflink.datastream.functions import WindowFunction\nfrom pyflink.datastream.window import *\nclass Count(WindowFunction):\n  def apply(self, key, window, elements<, out|>):\n    yield 1\nwords.key_by(str).window(CountTumblingWindowAssigner(1)).apply(Count()).print()",
-        error: "argument: 'out'",
-        since: "1.16",
-    },
-    Mistake {
-        code: "from pyflink.datastream.functions import AllWindowFunction\nfrom pyflink.datastream.window import *\nclass Count(AllWindowFunction):\n  def apply(self, window, elements<, out|>):\n    yield 1\nwords.window_all(CountTumblingWindowAssigner(1)).apply(Count()).print()",
-        error: "argument: 'out'",
-        since: "1.16",
-    },
-    Mistake {
-        code: "from pyflink.datastream.functions import ProcessAllWindowFunction\nfrom pyflink.datastream.window import *\nclass Count(ProcessAllWindowFunction):\n  def process(self, context, elements<, out|>):\n    yield 1\nwords.window_all(CountTumblingWindowAssigner(1)).process(Count()).print()",
-        error: "argument: 'out'",
-        since: "1.16",
-    },
-    Mistake {
-        code: "class Count(ProcessWindowFunction):\n  def process(self, key, context, elements<, out|>):\n    yield key\nwords.key_by(lambda word: word).count_window(1).process(Count()).print()",
-        error: "argument: 'out'",
-        since: "1.16",
-    },
-    Mistake {
-        code: "from pyflink.datastream import OutputTag\ntag = OutputTag('late')\nclass Split(ProcessFunction):\n  def process_element(self, value, ctx):\n    <ctx.output(tag, value)|yield tag, value>\nwords.process(Split()).get_side_output(tag).print()",
-        error: "no attribute 'output'",
-        since: "1.16",
-    },
-];
 
 /// The findings in a repository with the job. A search needs a configuration, too.
 fn check_with(job: &str, others: &[(&str, &str)]) -> String {
@@ -355,6 +166,12 @@ fn code_that_can_work_has_no_finding() {
         "from own import Types\nTypes.wren()",
         "def make():\n  if a:\n    return other\n  return env\nmake().wren()",
         "unused = WatermarkStrategy.no_watermarks().with_timestamp_assigner(lambda a, b: 7)",
+        "def run():\n  if (env := get()):\n    env.lower()",
+        "def run():\n  from os import environ as env\n  env.get(a)",
+        "def run():\n  words.window(a)\nwords = words.key_by(b)",
+        "env.execute(f'job {', '.join(a)}')",
+        "StreamExecutionEnvironment.set_parallelism(env, 1)",
+        "set(MODE, 'thread')\nclass A(KeyedProcessFunction):\n  def on_timer(self, a, b):\n    c.register_event_time_timer(1)",
         "pipeline.process(words).add_sink(string_sink())",
         "class A(SinkFunction):\n  def __init__(self):\n    super().__init__('a.B')\n  def invoke(self): pass\nwords.add_sink(A())",
         "class A(OwnSink):\n  def invoke(self): pass\nwords.add_sink(A())",
@@ -612,4 +429,9 @@ fn old_versions_keep_an_assigner_and_need_no_result_of_a_timer() {
             ""
         );
     }
+}
+
+#[test]
+fn the_help_offers_no_getter_for_a_setter() {
+    assert!(check("if env.set_checkpointing_mode(a): pass").contains("choose another method"));
 }

@@ -209,7 +209,8 @@ fn text_behind_a_query_without_a_semicolon_is_hidden() {
             &format!("{CLICKS}\nINSERT INTO o SELECT a AS value FROM clicks\n{next}"),
         );
         assert!(
-            output.contains("SELECT a AS value FROM clicks") && !output.contains("Kq2"),
+            output.contains("INSERT INTO o SELECT a AS value FROM clicks")
+                && !output.contains("Kq2"),
             "{output}"
         );
     }

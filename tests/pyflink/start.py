@@ -1,4 +1,4 @@
-"""The beginning of each job in tests/it/python_jobs.rs."""
+"""The beginning of each job in tests/it/python_mistakes.rs."""
 
 import socket
 

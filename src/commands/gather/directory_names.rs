@@ -115,20 +115,12 @@ pub(super) fn is_resource(path: &Path) -> bool {
 
 /// True for `Dockerfile.old` and `archive/values.yaml`.
 pub(super) fn is_old_copy(path: &str) -> bool {
-    const WORDS: [&str; 8] = [
-        "archive",
-        "backup",
-        "bak",
-        "deprecated",
-        "draft",
-        "drafts",
-        "old",
-        "orig",
-    ];
+    const WORDS: [&str; 6] = ["archive", "backup", "bak", "deprecated", "old", "orig"];
 
     let mut parts = path.rsplit('/');
     let in_name = parts.next().unwrap_or(path).split(['.', '-', '_']);
-    in_name
-        .chain(parts.next())
-        .any(|word| WORDS.contains(&word))
+    let directory = parts.next();
+    // `draft_orders.py` can be a real job.
+    matches!(directory, Some("draft" | "drafts"))
+        || in_name.chain(directory).any(|word| WORDS.contains(&word))
 }

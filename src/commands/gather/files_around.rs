@@ -222,7 +222,11 @@ pub(super) fn is_included_from_above(path: &Path, bounds: &Bounds) -> bool {
             let includes_it = |text: String| {
                 let mut lines = text
                     .lines()
-                    .skip_while(|line| !line.starts_with("include:"));
+                    .skip_while(|line| !line.starts_with("include:"))
+                    .take_while(|line| {
+                        line.starts_with("include:")
+                            || !line.starts_with(|c: char| c.is_alphabetic() || c == '.')
+                    });
                 lines.any(|line| names_it(line) && !line.trim_start().starts_with('#'))
             };
 

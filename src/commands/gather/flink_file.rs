@@ -119,7 +119,8 @@ fn find_version(
         .or_else(of_jobs)
 }
 
-/// The version of the services that mount a file at a place such as `/tmp`, from which a script copies it.
+/// The version of the services that mount a file at a place such as `/tmp`, from which a script
+/// copies it.
 fn version_of_other_mounts(
     readers: &FileReaders,
     text: &FileText<'_>,
@@ -138,7 +139,8 @@ fn version_of_other_mounts(
         })
         .filter_map(|container| container.version());
 
-    // The script can rename the file, so a version that reads another name says nothing about its syntax.
+    // The script can rename the file, so a version that reads another name says nothing about its
+    // syntax.
     let (version, source) = versions.next()?;
     let reads_name = config_names(version)
         .iter()

@@ -1,6 +1,7 @@
 //! Finds images that start a PyFlink job without Java.
 
 use super::copy_source::path_in_context;
+use super::files_around::{any_file_around, is_yaml};
 use super::small_file::read_text;
 use crate::config::docker_hub::name_on_hub;
 use crate::config::dockerfile::{BuiltImage, command_words};
@@ -17,11 +18,18 @@ pub(super) fn starts_job_without_java(
     name_on_hub(&image.base).starts_with("python:")
         && !may_install_java(image)
         && started_script(dockerfile, image, bounds).is_some_and(|script| needs_java(&script))
+        && !may_mount_java(dockerfile, bounds)
+}
+
+fn may_mount_java(dockerfile: &Path, bounds: &Bounds) -> bool {
+    bounds.real_path(dockerfile).is_some_and(|path| {
+        any_file_around(&path, bounds, is_yaml, |text| text.contains("JAVA_HOME"))
+    })
 }
 
 fn may_install_java(image: &BuiltImage) -> bool {
-    const JAVA_TEXTS: [&str; 20] = [
-        " ant ", ".deb", ".sh ", ".tar", ".tgz", "<", "cat ", "conda", "corretto", "gradle",
+    const JAVA_TEXTS: [&str; 21] = [
+        "(", " ant ", ".deb", ".sh ", ".tar", ".tgz", "<", "cat ", "conda", "corretto", "gradle",
         "java", "jdk", "jre", "jvm", "mamba", "maven", "scala", "sdkman", "xargs", "zulu",
     ];
 
@@ -34,7 +42,14 @@ fn may_install_java(image: &BuiltImage) -> bool {
         .iter()
         .chain(paths)
         .filter(|text| !text.contains("astral.sh/uv"));
+    let is_own_program = |step: &String| {
+        [".", "/", "bash ", "make", "sh "]
+            .iter()
+            .any(|start| step.starts_with(start))
+    };
+
     !image.stage_copies.is_empty()
+        || image.steps.iter().any(is_own_program)
         || texts.any(|text| {
             text.is_empty() || contains_any(&format!("{text} ").to_lowercase(), &JAVA_TEXTS)
         })

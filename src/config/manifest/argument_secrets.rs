@@ -1,7 +1,7 @@
 //! Decides which arguments of a job a report hides. A job can take a password behind any flag.
 
 use super::object::spec_of;
-use crate::config::secrets::is_flag_name;
+use crate::config::secrets::{has_unusual_digits, is_flag_name};
 use crate::config::source::Span;
 use crate::config::yaml::document::{Part, documents};
 
@@ -15,12 +15,15 @@ pub fn argument_secrets(text: &str) -> Vec<Span> {
     for document in documents(text).filter_map(|(_, document)| document.ok()) {
         if let Some(list) = document.root().and_then(argument_list) {
             // People also write all arguments as one text.
-            let arguments = list.items().chain([list]);
-            places.extend(
-                arguments
-                    .filter(|argument| may_be_secret(*argument))
-                    .map(Part::span),
-            );
+            let mut follows_flag = false;
+            for argument in list.items().chain([list]) {
+                if may_be_secret(argument)
+                    || follows_flag && flag_of(argument).is_some_and(has_unusual_digits)
+                {
+                    places.push(argument.span());
+                }
+                follows_flag = flag_of(argument).is_some();
+            }
         }
     }
     places
@@ -33,4 +36,8 @@ fn argument_list(object: Part<'_>) -> Option<Part<'_>> {
 /// A number without quotes stays visible, because KY009 reports it.
 fn may_be_secret(argument: Part<'_>) -> bool {
     argument.text().is_some_and(|text| !is_flag_name(text)) && !argument.is_typed()
+}
+
+fn flag_of(argument: Part<'_>) -> Option<&str> {
+    argument.text().filter(|text| is_flag_name(text))
 }

@@ -134,6 +134,15 @@ fn central_jars(image: &BuiltImage) -> Vec<&str> {
 fn jar_without_classes(image: &BuiltImage) -> Option<StepFault> {
     const ENDINGS: [&str; 2] = ["-sources.jar", "-javadoc.jar"];
 
+    // A directory or a pattern can bring the real jar.
+    let may_copy_any_jar = image.copies.iter().chain(&image.stage_copies).any(|copy| {
+        copy.target.contains("/lib")
+            && (copy.source.contains('*') || !copy.source.ends_with(".jar"))
+    });
+    if may_copy_any_jar {
+        return None;
+    }
+
     // The name behind `wget -O` says nothing about the content.
     let urls = download_words(image).filter(|word| word.contains("://"));
     let copies = image
@@ -254,7 +263,8 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
     Some(start.map_or(from, |start| Span::new(start, start + word.len())))
 }
 
-/// The call of apt or pip that fails, or the missing package or file. For another fault, it reads no line.
+/// The call of apt or pip that fails, or the missing package or file. For another fault, it reads
+/// no line.
 fn place_of_installation<'a>(
     mut lines: impl Iterator<Item = (Span, &'a str)>,
     fault: &FaultKind,
@@ -263,9 +273,9 @@ fn place_of_installation<'a>(
         FaultKind::ManagedPython { .. } => {
             lines.find_map(|(place, line)| find_call(place, line, "pip", is_pip_install))
         }
-        FaultKind::FailingStep(StepFault::RemovedPackage(package)) => {
-            lines.find_map(|(place, line)| find_word(place, line, package))
-        }
+        FaultKind::FailingStep(StepFault::RemovedPackage(package)) => lines
+            .skip_while(|(_, line)| !line.contains("apt"))
+            .find_map(|(place, line)| find_word(place, line, package)),
         FaultKind::FailingBuild(ImageFault::UnexplainedCopy { source }) => lines
             .filter(|(_, line)| contains_any(line, &["ADD ", "COPY "]))
             .find_map(|(place, line)| find_word(place, line, source)),

@@ -25,7 +25,7 @@ pub struct WrongCall {
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum CallMistake {
-    /// `methods` are those that the class has.
+    /// `methods` are those of the class that take these arguments.
     NoMethod { methods: Vec<&'static str> },
     /// The fields mean the same as in [`FailingImport`].
     OtherVersion { version: String, available: String },

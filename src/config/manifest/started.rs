@@ -75,8 +75,8 @@ pub struct StartedProcesses {
     /// True if the code of a job in the same repository says where checkpoints are stored. Only looked up
     /// for a configuration that turns them on without a directory.
     pub has_job_with_storage: bool,
-    /// True if a job turns checkpoints on, and no file of the repository names a directory for them. Only
-    /// looked up for a JobManager with RocksDB in a compose file.
+    /// True if a job turns checkpoints on, and no file of the repository names a directory for
+    /// them. Only looked up for a JobManager with RocksDB in a compose file.
     pub has_job_without_storage: bool,
     /// What the service account of the JobManager may do. `None` if the files do not show it.
     pub permissions: Option<Vec<Permission>>,

@@ -209,7 +209,9 @@ impl CommandReader {
             };
         }
 
-        if is_known {
+        if previous == PreviousWord::UnknownFlag && has_unusual_digits(name) {
+            Some(0)
+        } else if is_known {
             None
         } else if is_flag_name(name) && !self.may_have_attached_value(name) {
             Some(name.len() + 1)
@@ -232,26 +234,35 @@ impl CommandReader {
     }
 }
 
-/// True for `--inputTopic` and `--s3.bucket`. A word with other digits can be a password.
+/// True for `--inputTopic` and `--s3.bucket`. With both capitals and digits, a word can be a
+/// password.
 pub fn is_flag_name(word: &str) -> bool {
-    let is_plain = |part: &str| {
-        part.chars().all(|c| c.is_ascii_alphabetic()) || is_listed("k8s log4j s3 s3a", part)
+    let may_have_digits = word.starts_with("--") && !word.contains(char::is_uppercase);
+    let is_plain = |c: char| {
+        c.is_ascii_alphabetic() || "-._".contains(c) || may_have_digits && c.is_ascii_digit()
     };
-    word.starts_with('-') && word.split(['-', '.', '_']).all(is_plain)
+    word.starts_with('-') && word.chars().all(is_plain)
 }
 
-/// True for `-Dkey=value`, `-Dkey: value` and `-Xmx1g`.
-fn is_for_jvm(word: &str) -> bool {
-    let Some(property) = word.strip_prefix("-D") else {
-        return ["-XX:", "-Xlog", "-Xms", "-Xmx", "-Xss"]
-            .iter()
-            .any(|start| word.starts_with(start));
-    };
+/// True for `--abc1`, but not for `--s3.bucket` or `-Xmx1g`. Behind a flag, such a word can be its
+/// value.
+pub fn has_unusual_digits(name: &str) -> bool {
+    let is_unusual =
+        |part: &str| part.contains(char::is_numeric) && !is_listed("k8s log4j log4j2 s3 s3a", part);
+    !name.starts_with("-X")
+        && name
+            .trim_start_matches("-D")
+            .split(['-', '.', '_'])
+            .any(is_unusual)
+}
 
-    let key = property.split([':', '=']).next().unwrap_or(property);
-    let is_random = key.contains(char::is_uppercase) && !is_flag_name(&format!("-{key}"));
-    let has_value = key != property;
-    property.is_empty() || has_value && !is_random || key.contains('.') && is_flag_name(word)
+/// True for `-Dkey=value` and `-Xmx1g`.
+fn is_for_jvm(word: &str) -> bool {
+    word == "-D"
+        || word.starts_with("-D") && word.contains(['.', ':', '='])
+        || ["-XX:", "-Xlog", "-Xms", "-Xmx", "-Xss"]
+            .iter()
+            .any(|start| word.starts_with(start))
 }
 
 fn is_listed(list: &str, word: &str) -> bool {

@@ -9,7 +9,7 @@ mod forms;
 mod generated;
 pub(super) mod names;
 
-pub use command::{command_secrets, is_flag_name};
+pub use command::{command_secrets, has_unusual_digits, is_flag_name};
 pub use file::{Masked, spans, values};
 pub(crate) use generated::looks_generated;
 pub use names::{HIDDEN, is_sensitive};

@@ -101,7 +101,8 @@ impl<'a> CallChain<'a> {
         let mut depth = 0;
         let before = tokens.iter().rposition(|token| {
             depth += token.nesting();
-            depth > 0 || depth == 0 && [",", "=", "return"].contains(&token.text)
+            depth > 0
+                || depth == 0 && [",", "=", "if", "in", "return", "with"].contains(&token.text)
         });
         Self::of_value(
             script,

@@ -82,7 +82,11 @@ fn ignored_assigner<'a>(script: &'a Script<'a>, call: &Call<'a>) -> Option<(Span
     let mut with_windows = WINDOWS.iter().flat_map(|name| script.statements_with(name));
     let needs_time = script.has_token("register_event_time_timer")
         || with_windows.any(|statement| statement.word(0) != "from");
-    (needs_time && !script.has_token(ASSIGN))
+    let keeps_time = script
+        .result_of("extract_timestamp")
+        .is_some_and(|result| matches!(result.tokens, [name] if name.text == "record_timestamp"));
+
+    (needs_time && !keeps_time && !script.has_token(ASSIGN))
         .then(|| (setter.method.place(), EventTimeFault::IgnoredAssigner))
 }
 

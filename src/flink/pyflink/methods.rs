@@ -55,7 +55,8 @@ pub(super) fn timers_without_result(
         "register_processing_time_timer",
     ];
 
-    if versions.iter().all(|version| *version < Version::V1_14) {
+    // In the mode `thread`, PyFlink accepts `None`.
+    if script.has_string("thread") || versions.iter().all(|version| *version < Version::V1_14) {
         return Vec::new();
     }
 

@@ -60,7 +60,13 @@ impl<'a> Statement<'a> {
 
     /// True if this statement, which has the name, can give it a value.
     fn may_bind(&self, name: &str) -> bool {
-        ["async", "class", "def", "except", "for", "with"].contains(&self.word(0))
+        self.tokens
+            .windows(3)
+            .any(|near| starts_with(near, &[name, ":", "="]))
+            || [
+                "async", "class", "def", "except", "for", "from", "import", "with",
+            ]
+            .contains(&self.word(0))
             || self.assigns(name)
     }
 
@@ -234,6 +240,10 @@ impl<'a> Script<'a> {
         self.indices.contains_key(word)
     }
 
+    pub(super) fn has_string(&self, content: &str) -> bool {
+        self.has_token(&format!("'{content}'")) || self.has_token(&format!("\"{content}\""))
+    }
+
     /// What a function of the file returns. `None` unless it has exactly one `return`.
     pub(super) fn result_of(&'a self, name: &str) -> Option<Expression<'a>> {
         let function = self
@@ -270,7 +280,16 @@ impl<'a> Script<'a> {
         let always_runs = statement
             .parent
             .is_none_or(|parent| self.blocks_around(user).any(|block| block.index == parent));
-        (is_plain && always_runs).then_some(Expression { tokens, statement })
+
+        // A function reads an outer variable when it is called, which can be after a later
+        // assignment.
+        let is_outer = self
+            .blocks_around(user)
+            .any(|block| block.word(0) == "def" && block.index > statement.index);
+        let mut later = self.indices.get(name)?.range(user.index..).take(MOST_USES);
+        let may_change = is_outer && later.any(|index| self.statements[*index].assigns(name));
+
+        (is_plain && always_runs && !may_change).then_some(Expression { tokens, statement })
     }
 }
 

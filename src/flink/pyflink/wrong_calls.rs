@@ -59,6 +59,7 @@ fn wrong_call<'a>(
         .max_by_key(|method| method.versions.end());
     let mistake = match (ends.clone().min().zip(ends.max()), namesake) {
         (Some(_), _) if is_guarded(script, call.receiver.statement) => return None,
+        (_, Some(_)) if !shows_arguments(call, class) => return None,
         (_, Some(method)) => CallMistake::Arguments {
             parameters: method.parameters.clone(),
         },
@@ -67,7 +68,10 @@ fn wrong_call<'a>(
             available: range_text(first..=last),
         },
         (None, None) => CallMistake::NoMethod {
-            methods: current.map(|method| method.name).collect(),
+            methods: current
+                .filter(|method| method.accepts(&call.arguments))
+                .map(|method| method.name)
+                .collect(),
         },
     };
     Some(WrongCall {
@@ -97,9 +101,7 @@ fn may_be_intended<'a>(script: &'a Script<'a>, call: &Call<'a>) -> bool {
         || script
             .statements_with(name)
             .any(|other| other.assigns(name));
-    let is_looked_up = ['"', '\'']
-        .iter()
-        .any(|quote| script.has_token(&format!("{quote}{name}{quote}")));
+    let is_looked_up = script.has_string(name);
 
     let is_attempt = |block: &Statement<'a>| match block.word(0) {
         "except" => true,
@@ -109,7 +111,24 @@ fn may_be_intended<'a>(script: &'a Script<'a>, call: &Call<'a>) -> bool {
     };
     is_added
         || is_looked_up
-        || statement.is_cut()
         || script.catches(&["AttributeError"])
         || script.blocks_around(statement).any(is_attempt)
+}
+
+/// False if the arguments cannot be counted. An f-string can contain its own quotes, and
+/// `Class.method(object)` has one argument more.
+fn shows_arguments(call: &Call<'_>, class: &str) -> bool {
+    let statement = call.receiver.statement;
+    let has_open_field = statement
+        .tokens
+        .iter()
+        .any(|token| token.text.len() > 1 && token.text.rfind('{') > token.text.rfind('}'));
+    let is_on_class = call
+        .receiver
+        .tokens
+        .last()
+        .is_some_and(|token| token.text == class);
+    let may_pass_object = is_on_class && matches!(call.arguments.first(), Some([_]));
+
+    !statement.is_cut() && !has_open_field && !may_pass_object
 }

@@ -1,7 +1,7 @@
 //! Finds reserved words that are used as names, and commas that are missing or left over.
 
 use super::reserved::reserving_versions;
-use super::statements::SqlStatement;
+use super::statements::{SqlStatement, is_alias};
 use super::tokens::{SqlToken, depths};
 use crate::config::Span;
 use crate::config::manifest::SqlFault;
@@ -67,8 +67,7 @@ fn new_names<'a>(statement: &SqlStatement<'a>) -> impl Iterator<Item = SqlToken<
         .zip(depths(&statement.body))
         .filter(move |(near, depth)| {
             if is_query {
-                // `MATCH_RECOGNIZE` has conditions behind `AS`.
-                return near[0].is("as") && !near[1].is("false true") && near[2].is(", from");
+                return is_alias(near);
             }
             let is_computed = *depth == 1 && near[2].is("as");
             near[0].is("( , <")

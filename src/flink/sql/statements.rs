@@ -57,7 +57,7 @@ impl<'a> SqlStatement<'a> {
     }
 
     /// The places of names, signs and the keys of options. Anything else can be a secret.
-    pub(in crate::flink) fn harmless_places(&self) -> impl Iterator<Item = Span> {
+    pub(in crate::flink) fn harmless_places(&self, file: &str) -> impl Iterator<Item = Span> {
         let stray_quote = self
             .body
             .windows(2)
@@ -66,7 +66,7 @@ impl<'a> SqlStatement<'a> {
 
         // Without a semicolon, any text can follow a query, such as `GRANT ... IDENTIFIED BY`.
         let shown = if self.options.is_empty() {
-            select_lists(body)
+            lines_with_aliases(body, file)
         } else {
             vec![body]
         };
@@ -81,19 +81,33 @@ impl<'a> SqlStatement<'a> {
     }
 }
 
-/// Each `SELECT` with its columns, its `FROM` and the first word behind that.
-fn select_lists<'t, 'a>(query: &'t [SqlToken<'a>]) -> Vec<&'t [SqlToken<'a>]> {
-    let selects = query
-        .chunk_by(|_, next| !next.is("select"))
-        .filter(|part| part[0].is("select"));
-    selects
-        .filter_map(|select| {
-            let from = depths(select)
-                .zip(select)
-                .position(|(depth, token)| depth == 0 && token.is("from"))?;
-            select.get(..from + 2)
+/// The lines of a query that can have a finding. They stay whole, because stored baselines depend
+/// on their text.
+fn lines_with_aliases<'t, 'a>(query: &'t [SqlToken<'a>], file: &str) -> Vec<&'t [SqlToken<'a>]> {
+    let query = query
+        .split(|token| token.is("identified"))
+        .next()
+        .unwrap_or(query);
+    let aliases: HashSet<usize> = query
+        .windows(3)
+        .filter(|near| is_alias(near))
+        .map(|near| near[1].place.start)
+        .collect();
+
+    let lines =
+        query.chunk_by(|token, next| !file[token.place.start..next.place.start].contains('\n'));
+    lines
+        .filter(|line| {
+            line.iter()
+                .any(|token| aliases.contains(&token.place.start))
         })
         .collect()
+}
+
+/// True if the tokens begin with `AS name` at the end of a column. `MATCH_RECOGNIZE` has conditions
+/// behind `AS`.
+pub(super) fn is_alias(tokens: &[SqlToken<'_>]) -> bool {
+    matches!(tokens, [word, name, next, ..] if word.is("as") && !name.is("false true") && next.is(", from"))
 }
 
 /// True for a sign and for a number with up to two digits.
