@@ -41,6 +41,24 @@ pub fn first_use(code: &str) -> Option<OldApi> {
     first_class(code)
         .map(OldApi::Class)
         .or_else(|| first_method(code).map(OldApi::Method))
+        .or_else(|| gets_state_in_old_open(code).then_some(OldApi::Method("open")))
+}
+
+/// Flink 2 calls only `open(OpenContext)`, so the fields for this state stay `null`.
+fn gets_state_in_old_open(code: &str) -> bool {
+    const METHOD: &str = "public void open(Configuration ";
+
+    code.contains(METHOD) && !code.contains("OpenContext") && {
+        let method = code
+            .lines()
+            .map(str::trim)
+            .skip_while(|line| !line.starts_with(METHOD));
+        method.take_while(|line| *line != "}").any(|line| {
+            !line.starts_with("//")
+                && line.contains("getRuntimeContext()")
+                && line.contains("State(")
+        })
+    }
 }
 
 /// The first of the removed classes that a file of Java, Kotlin or Scala imports and uses.

@@ -16,7 +16,8 @@ pub(super) static RULE: Rule = Rule {
 JobManagers with `flink`, `flink:latest` or another image of Flink 2, also as the base of a Dockerfile that a compose file builds.
 fctl reads the jobs in the same Git repository, and looks for classes that Flink 2 has removed: `DataSet`, `SourceFunction`,
 `SinkFunction`, `Time`, `RestartStrategies` and their relatives. A job that is built for Flink 1 also needs them for `addSource`
-and `addSink`. If the image names a version, only the jobs in the project of the manifest count.
+and `addSink`. Such a job also fails if it gets its state in `open(Configuration)`, which Flink 2 never calls.
+If the image names a version, only the jobs in the project of the manifest count.
 
 The rule is silent if the repository also uses an image of Flink 1 or builds a job for Flink 2, and if kustomize or another
 compose file can replace the image. A job that its Dockerfile starts with `java -jar` does not count. Neither does one

@@ -146,7 +146,7 @@ fn published_connector_text(jar: &str) -> String {
         ""
     };
     format!(
-        "use {artifact}a version of the form CONNECTOR-FLINK that ends with your Flink version; https://flink.apache.org/downloads/ lists them for each connector"
+        "use {artifact}a version of the form CONNECTOR-FLINK that ends with your Flink version (up to 1.16, the version of Flink itself); https://flink.apache.org/downloads/ lists them for each connector"
     )
 }
 

@@ -232,6 +232,8 @@ fn import_help(import: &FailingImport) -> String {
 
     if name.ends_with("SinkFunction") {
         SINK_HELP.to_owned()
+    } else if import.module == "pyflink.table.descriptors" {
+        "delete the import, and define the table with `CREATE TABLE` in `execute_sql`".to_owned()
     } else if name.ends_with("SourceFunction") {
         SOURCE_HELP.to_owned()
     } else if let Some(plain @ ("FilterFunction" | "FlatMapFunction" | "MapFunction")) =

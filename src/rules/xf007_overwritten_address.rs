@@ -2,6 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{ConfigSource, FlinkProcess};
+use crate::flink::Version;
 use crate::report::Severity;
 
 const ADDRESS: &str = "jobmanager.rpc.address";
@@ -22,7 +23,7 @@ The start script writes `JOB_MANAGER_RPC_ADDRESS` into the mounted file, as `job
 variable, it writes the name of the container itself. The TaskManager then calls itself, and never registers.
 
 Two files keep their address: one that is mounted with `:ro`, and up to 1.18 a single file that is mounted without its
-directory.
+directory. From 2.2 on, the script runs as the user `flink`, and the permissions of the file decide. The finding is then a warning.
 
 ## Example
 ```yaml
@@ -55,14 +56,24 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
     let service = process.service.as_deref();
     let container = service.map_or_else(String::new, |name| format!(" `{name}`"));
-    let message = format!(
+    let effect = format!(
         "the TaskManager{container} never registers: its start script writes its own host into `{ADDRESS}`"
     );
+    // From 2.2 on, the script runs as the user `flink` by default.
+    let (severity, message) = if subject.target.version >= Version::V2_2 {
+        (
+            Severity::Warning,
+            format!("if the container can write the configuration file, {effect}"),
+        )
+    } else {
+        (Severity::Error, effect)
+    };
+
     let mut written = subject.written();
     let address = subject.written().find(|entry| entry.key == ADDRESS);
     let finding = match address.or_else(|| written.next()) {
-        Some(entry) => findings.entry(Severity::Error, entry, message),
-        None => findings.file(Severity::Error, message),
+        Some(entry) => findings.entry(severity, entry, message),
+        None => findings.file(severity, message),
     };
     finding.help(
         "set the variable JOB_MANAGER_RPC_ADDRESS to the host of the JobManager, in this container and in that of the JobManager",

@@ -200,3 +200,42 @@ fn the_image_of_a_pod_without_options_is_checked() {
         );
     }
 }
+
+#[test]
+fn flink_2_does_not_call_the_old_open() {
+    let compose = cluster("", "command: jobmanager").replace("1.18.1", "latest");
+    let job = "public void open(Configuration a) {\n  sum = getRuntimeContext().getState(b);\n}\n";
+    for (code, expected) in [
+        (job, 1),
+        (&job.replace("Configuration", "OpenContext"), 0),
+        (&job.replace("getState", "getMetricGroup"), 0),
+    ] {
+        let files = [
+            ("Sum.java", code),
+            ("pom.xml", "<flink.version>1.18.1</flink.version>"),
+        ];
+        assert_eq!(
+            count("changed `open`", &compose, &files),
+            expected,
+            "{code}"
+        );
+    }
+}
+
+#[test]
+fn only_root_is_sure_to_overwrite_a_mounted_address() {
+    let file = ("config.yaml", "jobmanager.rpc.address: boss\n");
+    for (fields, severity) in [
+        ("image: 'flink:2.1'", "error"),
+        ("image: 'flink:2.2'", "warning"),
+    ] {
+        let compose = format!(
+            "services:\n  worker: {{{fields}, command: taskmanager, volumes: ['./config.yaml:/opt/flink/conf/config.yaml']}}"
+        );
+        assert_eq!(
+            count(&format!("{severity} XF007"), &compose, &[file]),
+            1,
+            "{fields}"
+        );
+    }
+}

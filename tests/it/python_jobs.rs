@@ -435,3 +435,19 @@ fn old_versions_keep_an_assigner_and_need_no_result_of_a_timer() {
 fn the_help_offers_no_getter_for_a_setter() {
     assert!(check("if env.set_checkpointing_mode(a): pass").contains("choose another method"));
 }
+
+#[test]
+fn removing_the_package_does_not_leave_its_version_open() {
+    let script = (
+        "a.sh",
+        "pip uninstall apache-flink\npip install apache-flink==1.16.3",
+    );
+    let found = check_with(
+        "from pyflink.table.descriptors import Kafka, Jdbc",
+        &[script],
+    );
+    assert!(
+        found.contains("1.16 has no `Kafka`") && found.contains("CREATE TABLE"),
+        "{found}"
+    );
+}

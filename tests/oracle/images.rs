@@ -141,8 +141,13 @@ fn only_flink_1_has_the_removed_classes() {
         let methods = Command::new("javap")
             .args(["-cp", &jar])
             .args(owners)
+            .arg("org.apache.flink.api.common.functions.RichFunction")
             .output();
         let methods = String::from_utf8(methods.expect("javap runs").stdout).expect("UTF-8");
+        assert_eq!(
+            methods.contains("open(org.apache.flink.configuration.Configuration)"),
+            release.starts_with("1.")
+        );
         for (method, class) in CHANGED_METHODS {
             assert!(methods.contains(method), "{release}: {method}");
             assert_eq!(

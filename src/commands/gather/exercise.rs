@@ -28,9 +28,14 @@ pub(super) fn may_be_exercise(script: &Path, name: &str) -> bool {
         return false;
     }
 
+    // `QueryX` stands for `Query1` and `Query2`.
+    let ends_with_variable = name
+        .strip_suffix('X')
+        .is_some_and(|start| start.ends_with(char::is_lowercase));
     let name = name.to_lowercase();
     let stem = name.split('.').next().unwrap_or("");
-    let is_placeholder = contains_any(&stem.replace("mysql", ""), &PLACEHOLDER_TEXTS)
+    let is_placeholder = ends_with_variable
+        || contains_any(&stem.replace("mysql", ""), &PLACEHOLDER_TEXTS)
         || ["app", "job", "main", "query"].contains(&stem);
 
     let text = read_text(script)
@@ -50,4 +55,17 @@ pub(super) fn may_be_exercise(script: &Path, name: &str) -> bool {
 pub(super) fn is_page(path: &Path) -> bool {
     path.extension()
         .is_some_and(|end| end.eq_ignore_ascii_case("md"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::may_be_exercise;
+    use std::path::Path;
+
+    #[test]
+    fn a_single_x_stands_for_a_number() {
+        let page = Path::new("nowhere/README.md");
+        assert!(may_be_exercise(page, "QueryX"));
+        assert!(!may_be_exercise(page, "RatesFX"));
+    }
 }

@@ -132,5 +132,5 @@ fn takes_any_version(line: &str) -> bool {
         line,
         &["apache-flink", "fromflink", "image:flink:", "apache/flink:"],
     ) || line == "image:flink";
-    uses_flink && !line.contains("flink-version")
+    uses_flink && !contains_any(line, &["flink-version", "showapache-flink", "uninstall"])
 }
