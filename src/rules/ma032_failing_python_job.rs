@@ -56,7 +56,8 @@ orders.map(json.dumps, output_type=Types.STRING()).sink_to(kafka_sink)
 ```
 
 ## Flink versions
-All. The names and parameters come from the releases on PyPI. The other mistakes were tried with PyFlink 2.3, and with 1.12 or 1.16.",
+All. The names and parameters come from the releases on PyPI. The other mistakes were tried with PyFlink 2.3, and with 1.12 or 1.16.
+The window without watermarks was tried with generated data instead of Kafka.",
     check: Check::Config(check),
 };
 
