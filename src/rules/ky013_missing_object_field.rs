@@ -28,7 +28,7 @@ It is a warning if a pod mounts its configuration from a ConfigMap that nothing 
 another name stands beside it.
 
 It is also a warning if only plain pods name a ServiceAccount, and no other line of the project does. Pods in a namespace that
-the project does not create are not checked. Nor are repositories with submodules, more than 1,000 files or 10 MB of text.
+the project does not create are not checked. Nor are repositories with submodules, and very large ones.
 
 An object that lacks several of these is only a part of another one, for example a patch for Kustomize. It is not
 checked. Neither is a file that a program of the project names and fills in, if a recursive search finds that program.

@@ -18,7 +18,7 @@ pub(super) static RULE: Rule = Rule {
 - The Flink project has no such patch release, or does not publish it with this Java or Scala.
 
 In a compose file, the rule reports a name without an owner, such as `my-flink`, if the Git repository neither builds nor
-mentions that image. Repositories with submodules, more than 1,000 files or 10 MB of text are not checked.
+mentions that image. Very large repositories and those with submodules are not checked.
 The same goes for a tag with Python, such as `flink:1.18-python`, and for the base of a Dockerfile that a service builds.
 A Dockerfile alone does not count, because it does not give the image its name.
 

@@ -97,17 +97,14 @@ pub(super) fn scope_of(path: &Path, bounds: &Bounds) -> Option<ProjectScope> {
 /// `None` if the project is too large, or if one of its files cannot be read.
 fn read_rules(scope: &ProjectScope) -> Option<AccessRules> {
     let project = scope.files();
-    if !project.is_complete {
-        return None;
-    }
-
     let mut rules = AccessRules::default();
     let mut total_bytes = 0_u64;
-    let files = project.files.iter();
+
+    let files = project.all_files()?.iter();
     for path in files.filter(|path| is_yaml(path) || can_create_binding(path)) {
         total_bytes = total_bytes.saturating_add(path.metadata().ok()?.len());
         if total_bytes > MOST_BYTES {
-            return None;
+            return project.skip("its manifests and scripts are too large");
         }
         add_file(&mut rules, path)?;
     }

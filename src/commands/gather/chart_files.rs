@@ -64,7 +64,7 @@ pub(super) fn read_chart_files(chart: &Path, bounds: &Bounds) -> Option<Vec<Char
 
     let top = chart.join(".");
     let listing = ProjectFiles::below(&top);
-    if !listing.is_complete || listing.files.len() > MOST_FILES || has_linked_file(chart) {
+    if !listing.is_complete() || listing.files.len() > MOST_FILES || has_linked_file(chart) {
         return None;
     }
     let helmignore = read_helmignore(chart, bounds);

@@ -105,7 +105,6 @@ fn may_start_task_manager(service: &DescribedContainer) -> bool {
 
 /// True if a command or another compose file of the project can add TaskManagers.
 pub(super) fn may_get_more_slots(compose_file: &Path, project: &ProjectFiles) -> bool {
-    const MOST_FILES: usize = 1_000;
     const ADDING_TEXTS: [&str; 4] = [
         "--scale",
         "compose scale",
@@ -114,7 +113,7 @@ pub(super) fn may_get_more_slots(compose_file: &Path, project: &ProjectFiles) ->
     ];
     const EXTENSIONS: [&str; 6] = ["adoc", "bat", "cmd", "py", "rst", "txt"];
 
-    let has_commands = |path: &&PathBuf| {
+    let has_commands = |path: &Path| {
         is_script(path)
             || is_yaml(path)
             || path
@@ -134,6 +133,7 @@ pub(super) fn may_get_more_slots(compose_file: &Path, project: &ProjectFiles) ->
         has_further_services || contains_any(&text, &ADDING_TEXTS)
     };
 
-    let paths: Vec<&PathBuf> = project.files.iter().filter(has_commands).collect();
-    !project.is_complete || paths.len() > MOST_FILES || paths.iter().any(adds_task_managers)
+    project
+        .select(has_commands)
+        .is_none_or(|paths| paths.iter().any(adds_task_managers))
 }

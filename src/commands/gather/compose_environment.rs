@@ -9,9 +9,6 @@ use std::cell::OnceCell;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-/// With more scripts and pages, each variable can have any value.
-const MOST_FILES: usize = 500;
-
 /// Reads the files only when a variable is looked up.
 pub(super) struct ComposeEnvironment<'a> {
     root: &'a Path,
@@ -67,17 +64,14 @@ impl<'a> ComposeEnvironment<'a> {
 
     /// `None` if the repository is too large.
     fn read_assigned_names(&self) -> Option<HashSet<String>> {
-        let mut project = ProjectFiles::below(self.root);
-        project.files.retain(|path| {
+        let project = ProjectFiles::below(self.root);
+        let paths = project.select(|path| {
             is_script(path)
-                || *path != self.env_file && file_name(&path.to_string_lossy()).contains("env")
-        });
-        if !project.is_complete || project.files.len() > MOST_FILES {
-            return None;
-        }
+                || path != self.env_file && file_name(&path.to_string_lossy()).contains("env")
+        })?;
 
         let mut names = HashSet::new();
-        for text in project.files.iter().filter_map(|path| read_text(path)) {
+        for text in paths.iter().filter_map(|path| read_text(path)) {
             names.extend(assigned_names(&text).map(str::to_owned));
         }
         Some(names)

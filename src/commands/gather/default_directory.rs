@@ -6,22 +6,13 @@ use super::job_code::without_block_comments;
 use super::project_files::ProjectFiles;
 use crate::config::manifest::{contains_any, path_of_file_uri};
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
-
-const MOST_FILES: usize = 500;
+use std::path::Path;
 
 /// The local directory, if all files of a project name only this one place for checkpoints, and its code or
 /// its compose file does so.
 pub(super) fn only_checkpoint_directory(project: &Path, compose_file: &Path) -> Option<String> {
-    let listing = Some(ProjectFiles::below(project)).filter(|listing| listing.is_complete)?;
-    let paths: Vec<&PathBuf> = listing
-        .files
-        .iter()
-        .filter(|path| can_configure_job(path) || has_extension(path, &["json"]))
-        .collect();
-    if paths.len() > MOST_FILES {
-        return None;
-    }
+    let listing = ProjectFiles::below(project);
+    let paths = listing.select(|path| can_configure_job(path) || has_extension(path, &["json"]))?;
 
     let (mut uris, mut is_used) = (BTreeSet::new(), false);
     for path in paths {

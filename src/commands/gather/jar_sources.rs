@@ -12,10 +12,6 @@ use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// With more files or more text, a repository counts as unknown.
-const MOST_FILES: usize = 1_000;
-const MOST_BYTES: usize = 10_000_000;
-
 /// The files that count besides scripts, pages, YAML and files with variables.
 const EXTENSIONS: [&str; 9] = [
     "bat", "gradle", "kts", "py", "sbt", "sql", "toml", "txt", "xml",
@@ -67,17 +63,14 @@ impl JarSources {
     }
 
     fn read(root: &Path) -> Option<Self> {
-        let project = Some(ProjectFiles::below(root)).filter(|project| project.is_complete)?;
-        let is_read = |path: &&PathBuf| {
+        let project = ProjectFiles::below(root);
+        let is_read = |path: &Path| {
             is_script(path)
                 || is_yaml(path)
                 || file_name(&path.to_string_lossy()).contains("env")
                 || has_extension(path, &EXTENSIONS)
         };
-        let paths: Vec<&PathBuf> = project.files.iter().filter(is_read).collect();
-        if paths.len() > MOST_FILES {
-            return None;
-        }
+        let paths = project.select(is_read)?;
 
         let names = project
             .files
@@ -100,9 +93,6 @@ impl JarSources {
             }
             can_fetch |= fetches_jars(path, &text);
             all_text.push_str(&text);
-            if all_text.len() > MOST_BYTES {
-                return None;
-            }
         }
 
         remove_provided(&mut jobs, &all_text, &named);

@@ -13,9 +13,8 @@ use roxmltree::Document;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// With more builds, or more files of one kind, a repository counts as unknown.
+/// With more builds, a repository counts as unknown.
 const MOST_BUILDS: usize = 100;
-const MOST_FILES: usize = 1_000;
 
 /// At most this many parents of a `pom.xml` are read.
 const MOST_PARENTS: usize = 4;
@@ -69,21 +68,22 @@ impl JobBuilds {
     }
 
     fn read(root: &Path) -> Option<Self> {
-        let project = Some(ProjectFiles::below(root)).filter(|project| project.is_complete)?;
+        let project = ProjectFiles::below(root);
         let mut builds = Self::of_build_files(root, &project)?;
         builds.add_sources(root, &project)?;
 
         let has_commands =
             |path: &Path| is_script(path) || is_yaml(path) || path.ends_with("maven.config");
-        for path in files_within(MOST_FILES, &project, has_commands)? {
+        for path in project.select(has_commands)? {
             builds.read_commands(path, &read_text(path).unwrap_or_default());
         }
         Some(builds)
     }
 
     fn of_build_files(root: &Path, project: &ProjectFiles) -> Option<Self> {
-        let build_files =
-            files_within(MOST_BUILDS, project, is_build_file).filter(|files| !files.is_empty())?;
+        let build_files = project
+            .select_at_most(MOST_BUILDS, is_build_file)
+            .filter(|files| !files.is_empty())?;
         let mut builds = Self::default();
         for path in &build_files {
             let has_second_build = build_files
@@ -103,9 +103,7 @@ impl JobBuilds {
 
     /// `None` if there are too many sources, or one cannot be read.
     fn add_sources(&mut self, root: &Path, project: &ProjectFiles) -> Option<()> {
-        for path in files_within(MOST_FILES, project, |path| {
-            is_source(path.strip_prefix(root).unwrap_or(path))
-        })? {
+        for path in project.select(|path| is_source(path.strip_prefix(root).unwrap_or(path)))? {
             let mut source = SourceFile::read(path)?;
             source.is_job = source.is_job && !brings_own_flink(path, project);
             // The deepest directories come last.
@@ -191,20 +189,6 @@ impl SourceFile {
     pub(super) fn is_java(&self) -> bool {
         self.path.extension() == Some("java".as_ref())
     }
-}
-
-/// The wanted files. `None` if there are more than `limit`.
-fn files_within(
-    limit: usize,
-    project: &ProjectFiles,
-    is_wanted: impl Fn(&Path) -> bool,
-) -> Option<Vec<&PathBuf>> {
-    let files: Vec<&PathBuf> = project
-        .files
-        .iter()
-        .filter(|path| is_wanted(path))
-        .collect();
-    (files.len() <= limit).then_some(files)
 }
 
 fn is_source(path: &Path) -> bool {

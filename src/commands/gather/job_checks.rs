@@ -130,12 +130,11 @@ fn shows_options(service: &DescribedContainer, root: &Path) -> bool {
 
 /// True if a file of the repository mentions an interval for checkpoints or turns them on, or cannot be read.
 fn may_turn_checkpoints_on(root: &Path) -> bool {
-    const MOST_FILES: usize = 1_000;
     /// Large files with these extensions are data.
     const MAYBE_DATA: [&str; 3] = ["json", "txt", "xml"];
     static KNOWN: Cache<PathBuf, bool> = Cache::new();
 
-    let is_read = |path: &&PathBuf| can_configure_job(path) || has_extension(path, &MAYBE_DATA);
+    let is_read = |path: &Path| can_configure_job(path) || has_extension(path, &MAYBE_DATA);
     let can_do_it = |path: &&PathBuf| {
         read_text(path).map_or(!has_extension(path, &MAYBE_DATA), |text| {
             speaks_of_checkpoints(&text)
@@ -144,8 +143,9 @@ fn may_turn_checkpoints_on(root: &Path) -> bool {
 
     *KNOWN.get(root.to_owned(), || {
         let project = ProjectFiles::below(root);
-        let paths: Vec<&PathBuf> = project.files.iter().filter(is_read).collect();
-        !project.is_complete || paths.len() > MOST_FILES || paths.iter().any(can_do_it)
+        project
+            .select(is_read)
+            .is_none_or(|paths| paths.iter().any(can_do_it))
     })
 }
 

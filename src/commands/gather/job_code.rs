@@ -7,7 +7,7 @@ use super::file_text::LoadedConfigs;
 use super::files_around::{has_extension, is_script, is_yaml};
 use super::job_version::built_version;
 use super::maven_modules::is_outside_modules;
-use super::project_files::{ProjectFiles, repository_root};
+use super::project_files::{ProjectFiles, SelectedFiles, repository_root};
 use crate::config::dockerfile;
 use crate::config::manifest::{contains_any, file_name, path_of_file_uri};
 use crate::flink::job_source::{is_stream_job, without_comments};
@@ -19,9 +19,6 @@ use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// The search ends after so many files with code.
-const MOST_FILES: usize = 500;
 
 const EXTENSIONS: [&str; 5] = ["java", "kt", "py", "scala", "sql"];
 
@@ -181,7 +178,7 @@ impl JobCode {
         let mut code = Self::default();
         let files = own_files(root, &project, &EXTENSIONS);
         let mut old_jobs = Vec::new();
-        for path in &files {
+        for path in &files.paths {
             let text = without_block_comments(&read_text(path).unwrap_or_default());
             code.add_file(path, &text);
             let uses = [
@@ -206,8 +203,13 @@ impl JobCode {
             code.has_directory_option |= lines_with(&text, &SETS_STORAGE).next().is_some();
             lines_with(&text, &[options::INTERVAL]).next().is_some()
         };
-        let is_complete = files.len().max(settings.len()) < MOST_FILES;
-        let with_interval = settings.into_iter().filter(has_interval).cloned().collect();
+        let is_complete = files.is_complete && settings.is_complete;
+        let with_interval = settings
+            .paths
+            .into_iter()
+            .filter(has_interval)
+            .cloned()
+            .collect();
         code.files_with_interval = is_complete.then_some(with_interval);
 
         code.old_job = code.old_job.filter(|_| !has_other_cluster(&project));
@@ -422,9 +424,7 @@ fn has_other_cluster(project: &ProjectFiles) -> bool {
         "newTag:",
     ];
 
-    let is_wanted = |path: &&PathBuf| is_yaml(path) || is_script(path) || is_build_file(path);
-    let files: Vec<&PathBuf> = project.files.iter().filter(is_wanted).collect();
-
+    let is_wanted = |path: &Path| is_yaml(path) || is_script(path) || is_build_file(path);
     let shows_other = |path: &&PathBuf| {
         let text = read_text(path).unwrap_or_default();
         if is_build_file(path) {
@@ -437,7 +437,10 @@ fn has_other_cluster(project: &ProjectFiles) -> bool {
                 .any(|line| !is_page || contains_any(line, &["FROM", "docker", "image", "podman"]))
         }
     };
-    !project.is_complete || files.len() > MOST_FILES || files.iter().any(shows_other)
+
+    project
+        .select(is_wanted)
+        .is_none_or(|files| files.iter().any(shows_other))
 }
 
 /// Removes the comments that begin a line with `/*`. Elsewhere, these signs can be part of a path.
@@ -519,18 +522,14 @@ fn has_default(code: &str) -> bool {
 }
 
 /// The project's own files with one of the extensions, the nearest first.
-fn own_files<'a>(root: &Path, project: &'a ProjectFiles, extensions: &[&str]) -> Vec<&'a PathBuf> {
-    let is_own = |path: &&PathBuf| {
+fn own_files<'a>(root: &Path, project: &'a ProjectFiles, extensions: &[&str]) -> SelectedFiles<'a> {
+    let is_own = |path: &Path| {
         let extension = path.extension().unwrap_or_default();
         let parts = path.strip_prefix(root).unwrap_or(path).iter();
         let mut names = parts.map(|name| name.to_string_lossy());
         extensions.iter().any(|known| extension == *known)
             && !names.any(|name| name.starts_with('.') || FOREIGN_DIRECTORIES.contains(&&*name))
     };
-    project
-        .files
-        .iter()
-        .filter(is_own)
-        .take(MOST_FILES)
-        .collect()
+
+    project.select_nearest(is_own)
 }

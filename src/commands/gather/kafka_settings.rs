@@ -54,7 +54,8 @@ impl KafkaSettings {
         static KNOWN: Cache<PathBuf, Option<KafkaSettings>> = Cache::new();
 
         KNOWN.get(root.to_owned(), || {
-            let texts = ProjectFiles::below(root).texts(can_have_address)?;
+            let project = ProjectFiles::below(root);
+            let texts = project.texts(can_have_address)?;
             let has_argument = texts.iter().any(|(_, text)| submits_with_address(text));
 
             let files: Vec<_> = texts
@@ -62,7 +63,13 @@ impl KafkaSettings {
                 .filter_map(|(path, text)| SettingFile::read(path, &text))
                 .collect();
             let count = files.iter().flat_map(SettingFile::addresses).count();
-            (count <= MOST_ADDRESSES).then_some(Self {
+            if count > MOST_ADDRESSES {
+                return project.skip(format!(
+                    "it has more than {MOST_ADDRESSES} addresses of Kafka"
+                ));
+            }
+
+            Some(Self {
                 files,
                 has_argument,
             })
@@ -90,38 +97,52 @@ impl KafkaSettings {
             .files
             .iter()
             .partition(|file| file.belongs_to(job, code));
-        let texts = own.iter().map(|file| file.code.as_str()).chain([code]);
-        let variables: BTreeSet<&str> = texts
-            .flat_map(|text| text.split(['"', '\'', '{', '}', ':']))
-            .filter(|name| is_kafka_variable(name))
-            .collect();
+        let variables = read_variables(own.iter().map(|file| file.code.as_str()).chain([code]));
+        let failing = failing_default(&own, &variables, callers)?;
 
-        let mut defaults = own.iter().flat_map(|file| {
-            mentioned_addresses(&file.code).map(|address| (file.path.as_path(), address))
-        });
-        let (path, default) = defaults.next()?;
-        let call = match callers.value_for_flink(&variables) {
-            Some((name, value)) => FailingCall {
-                variable: Some(name.to_owned()),
-                ..callers.failing_call(value)?
-            },
-            None if callers.may_hide_any(&variables)
-                || defaults.any(|(_, other)| other != default) =>
-            {
-                return None;
-            }
-            None => callers.failing_call(default)?,
-        };
-
-        let mut settings = own
-            .into_iter()
-            .chain(others.into_iter().filter(|file| file.is_for_flink));
+        // A working address in any other setting for Flink may replace the failing one.
         let can_work = |line: &String| {
             !sets_other_variable(line, &variables)
                 && mentioned_addresses(line).any(|address| callers.failing_call(address).is_none())
         };
-        (!settings.any(|file| file.lines.iter().any(can_work))).then_some((path, call))
+        let settings = own
+            .iter()
+            .chain(others.iter().filter(|file| file.is_for_flink));
+        let may_be_replaced = settings.flat_map(|file| &file.lines).any(can_work);
+        (!may_be_replaced).then_some(failing)
     }
+}
+
+/// The variables for Kafka's address that some of the code names.
+fn read_variables<'a>(texts: impl Iterator<Item = &'a str>) -> BTreeSet<&'a str> {
+    texts
+        .flat_map(|text| text.split(['"', '\'', '{', '}', ':']))
+        .filter(|name| is_kafka_variable(name))
+        .collect()
+}
+
+/// The call that fails with the default address in the files of a job, or with the variable that
+/// replaces this default. The path is that of the file with the default.
+fn failing_default<'a>(
+    files: &[&'a SettingFile],
+    variables: &BTreeSet<&str>,
+    callers: &KafkaCallers<'_>,
+) -> Option<(&'a Path, FailingCall)> {
+    let mut defaults = files.iter().flat_map(|&file| {
+        mentioned_addresses(&file.code).map(|address| (file.path.as_path(), address))
+    });
+    let (path, default) = defaults.next()?;
+
+    if let Some((name, value)) = callers.value_for_flink(variables) {
+        let mut call = callers.failing_call(value)?;
+        call.variable = Some(name.to_owned());
+        return Some((path, call));
+    }
+
+    if callers.may_hide_any(variables) || defaults.any(|(_, other)| other != default) {
+        return None;
+    }
+    Some((path, callers.failing_call(default)?))
 }
 
 impl SettingFile {

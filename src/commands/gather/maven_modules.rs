@@ -1,12 +1,9 @@
 //! Finds jobs that the Maven build of their repository leaves out.
 
 use super::files_around::{is_script, is_yaml};
-use super::project_files::ProjectFiles;
+use super::project_files::{MOST_FILES, ProjectFiles};
 use super::small_file::read_text;
 use std::path::{Path, PathBuf};
-
-/// With more scripts, pages and builds, each job counts as built.
-const MOST_FILES: usize = 500;
 
 /// True if a `pom.xml` above a job has modules with other jobs, and no build, script or page names
 /// the directory of this one.
@@ -29,11 +26,12 @@ pub(super) fn is_outside_modules(job: &Path, all_jobs: &[PathBuf], project: &Pro
     }
 
     let name = own.file_name().unwrap_or_default().to_string_lossy();
-    let can_build = |path: &&PathBuf| {
+    let can_build = |path: &Path| {
         is_script(path) || is_yaml(path) || path.ends_with("pom.xml") && !path.starts_with(own)
     };
     let names_directory =
         |path: &&PathBuf| read_text(path).is_some_and(|text| text.contains(&*name));
-    let files: Vec<&PathBuf> = project.files.iter().filter(can_build).collect();
-    files.len() <= MOST_FILES && !files.iter().any(names_directory)
+    project
+        .select(can_build)
+        .is_some_and(|files| !files.iter().any(names_directory))
 }

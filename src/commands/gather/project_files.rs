@@ -1,6 +1,7 @@
 //! Lists the files of a project, within a limit.
 
-use super::small_file::read_text;
+use super::skipped_searches::skip_search;
+use super::small_file::{read_text, readable_bytes};
 use crate::io::{self, Bounds, ConfigFile};
 use std::collections::VecDeque;
 use std::fs::DirEntry;
@@ -11,6 +12,10 @@ const SKIPPED_DIRECTORIES: [&str; 4] = [".git", "node_modules", "target", ".venv
 
 /// The listing ends after this many files and directories.
 const MOST_ENTRIES: usize = 20_000;
+
+/// One search reads at most this many files, and this much text.
+pub(super) const MOST_FILES: usize = 3_000;
+const MOST_MEGABYTES: u64 = 20;
 
 /// The root of the repository can be this many directories above that of the configuration.
 const MOST_LEVELS: usize = 5;
@@ -47,7 +52,12 @@ pub(super) struct ProjectFiles {
     pub(super) files: Vec<PathBuf>,
     /// Begins with the directory itself.
     pub(super) directories: Vec<PathBuf>,
-    /// False if the project is too large, or if one of its directories cannot be read.
+    /// Why the lists lack something.
+    gap: Option<String>,
+}
+
+pub(super) struct SelectedFiles<'a> {
+    pub(super) paths: Vec<&'a PathBuf>,
     pub(super) is_complete: bool,
 }
 
@@ -70,6 +80,7 @@ impl ProjectFiles {
     /// submodules.
     pub(super) fn all_texts(root: &Path) -> Option<Vec<(String, String)>> {
         if root.join(".gitmodules").exists() {
+            skip_search(root, "it has submodules");
             return None;
         }
 
@@ -79,30 +90,81 @@ impl ProjectFiles {
             .collect()
     }
 
-    /// The wanted files with their texts. `None` if there are too many, or if they are too large.
-    pub(super) fn texts(mut self, is_wanted: fn(&Path) -> bool) -> Option<Vec<(PathBuf, String)>> {
-        const MOST_FILES: usize = 1_000;
-        const MOST_BYTES: usize = 10_000_000;
+    /// The wanted files with their texts, within the limits of [`Self::select`].
+    pub(super) fn texts(&self, is_wanted: fn(&Path) -> bool) -> Option<Vec<(PathBuf, String)>> {
+        let paths = self.select(is_wanted)?.into_iter();
+        let texts = paths.map(|path| (path.clone(), read_text(path).unwrap_or_default()));
+        Some(texts.collect())
+    }
 
-        self.files.retain(|path| is_wanted(path));
-        if !self.is_complete || self.files.len() > MOST_FILES {
-            return None;
+    /// All files that a search wants to read. `None` if they are too many or too large, or if some
+    /// are not known. The report then says that checks were left out.
+    pub(super) fn select(&self, is_wanted: impl Fn(&Path) -> bool) -> Option<Vec<&PathBuf>> {
+        self.select_at_most(MOST_FILES, is_wanted)
+    }
+
+    /// As [`Self::select`], for a search that does much work for each file.
+    pub(super) fn select_at_most(
+        &self,
+        limit: usize,
+        is_wanted: impl Fn(&Path) -> bool,
+    ) -> Option<Vec<&PathBuf>> {
+        let paths: Vec<&PathBuf> = self
+            .all_files()?
+            .iter()
+            .filter(|path| is_wanted(path))
+            .collect();
+        if paths.len() > limit {
+            return self.skip(format!("they would read more than {limit} files"));
         }
 
-        let mut room = MOST_BYTES;
-        let texts = self.files.into_iter().map(|path| {
-            let text = read_text(&path).unwrap_or_default();
-            room = room.checked_sub(text.len())?;
-            Some((path, text))
-        });
-        texts.collect()
+        let bytes: u64 = paths.iter().filter_map(|path| readable_bytes(path)).sum();
+        if bytes > MOST_MEGABYTES * 1_000_000 {
+            return self.skip(format!("they would read more than {MOST_MEGABYTES} MB"));
+        }
+        Some(paths)
+    }
+
+    /// As [`Self::select`], but takes the files nearest to the top of a project that is too large.
+    pub(super) fn select_nearest(&self, is_wanted: impl Fn(&Path) -> bool) -> SelectedFiles<'_> {
+        const MOST_NEAREST: usize = 500;
+
+        let all = self.select(&is_wanted);
+        let nearest = self
+            .files
+            .iter()
+            .filter(|path| is_wanted(path))
+            .take(MOST_NEAREST);
+        SelectedFiles {
+            is_complete: all.is_some(),
+            paths: all.unwrap_or_else(|| nearest.collect()),
+        }
+    }
+
+    /// `None` if some files are not known. The report then says that checks were left out.
+    pub(super) fn all_files(&self) -> Option<&[PathBuf]> {
+        match &self.gap {
+            Some(reason) => self.skip(reason),
+            None => Some(&self.files),
+        }
+    }
+
+    /// False if the project is too large, or if one of its directories cannot be read.
+    pub(super) fn is_complete(&self) -> bool {
+        self.gap.is_none()
+    }
+
+    /// Gives up a search, and keeps the reason for the report. Always `None`.
+    pub(super) fn skip<T>(&self, reason: impl Into<String>) -> Option<T> {
+        skip_search(self.directories.first()?, reason);
+        None
     }
 
     fn list(top: &Path, is_entered: fn(&Path) -> bool) -> Self {
         let mut project = Self {
             files: Vec::new(),
             directories: Vec::new(),
-            is_complete: true,
+            gap: None,
         };
         let mut waiting = VecDeque::from([top.to_owned()]);
         let mut room = MOST_ENTRIES;
@@ -110,7 +172,13 @@ impl ProjectFiles {
         while let Some(directory) = waiting.pop_front() {
             let entries = sorted_entries(&directory, room);
             room = room.saturating_sub(entries.as_ref().map_or(0, Vec::len));
-            project.is_complete &= entries.is_some() && room > 0;
+            if room == 0 {
+                project.gap = Some(format!(
+                    "it has {MOST_ENTRIES} or more files and directories"
+                ));
+            } else if entries.is_none() {
+                project.gap = Some(unreadable_text(&directory, top));
+            }
 
             for entry in entries.into_iter().flatten() {
                 match (entry.file_type(), entry.path()) {
@@ -118,13 +186,22 @@ impl ProjectFiles {
                     (Ok(kind), path) if kind.is_dir() && is_entered(&path) => {
                         waiting.push_back(path);
                     }
-                    (kind, _) => project.is_complete &= kind.is_ok(),
+                    (Ok(_), _) => {}
+                    (Err(_), path) => project.gap = Some(unreadable_text(&path, top)),
                 }
             }
             project.directories.push(directory);
         }
         project
     }
+}
+
+/// `fctl cannot read its ./data/postgres`
+fn unreadable_text(path: &Path, top: &Path) -> String {
+    format!(
+        "fctl cannot read its ./{}",
+        path.strip_prefix(top).unwrap_or(path).display()
+    )
 }
 
 /// At most `limit` entries of a directory. `None` if it cannot be read.

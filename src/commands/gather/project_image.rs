@@ -38,7 +38,7 @@ fn common_base(root: &Path) -> Option<BaseImage> {
         .filter_map(|path| Some((path, path.file_name()?.to_str()?)))
         .filter(|(_, name)| is_dockerfile_name(name))
         .collect();
-    if !project.is_complete || dockerfiles.len() > MOST_DOCKERFILES {
+    if !project.is_complete() || dockerfiles.len() > MOST_DOCKERFILES {
         return None;
     }
 

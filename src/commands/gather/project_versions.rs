@@ -7,10 +7,7 @@ use super::small_file::read_text;
 use crate::config::manifest::contains_any;
 use crate::flink::version::{ALL, NamedVersion, Version};
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
-
-/// With more scripts, pages and settings, all versions count.
-const MOST_FILES: usize = 1_000;
+use std::path::Path;
 
 /// What stands in front of a version that is installed, as [`compact`] writes it.
 const INSTALLED: [&str; 8] = [
@@ -36,16 +33,12 @@ const MENTIONED: [&str; 5] = [
 /// The sorted versions. All if the project leaves the version open, and none if it names one that
 /// fctl does not know.
 pub(super) fn project_versions(project: &ProjectFiles) -> Vec<Version> {
-    let paths: Vec<&PathBuf> = project
-        .files
-        .iter()
-        .filter(|path| can_name_version(path))
-        .collect();
+    let files = project.select_nearest(can_name_version);
     let mut evidence = VersionEvidence {
-        is_open: !project.is_complete || paths.len() > MOST_FILES,
+        is_open: !files.is_complete,
         ..VersionEvidence::default()
     };
-    for path in paths.into_iter().take(MOST_FILES) {
+    for path in files.paths {
         evidence.add_file(path);
     }
 

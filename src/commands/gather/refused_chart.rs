@@ -72,7 +72,8 @@ fn defined_names(chart: &Path, bounds: &Bounds) -> Option<HashSet<String>> {
         .parent()?
         .file_name()?
         .to_owned();
-    let project = Some(scope_of(&description, bounds)?.files()).filter(|p| p.is_complete)?;
+    let project = Some(scope_of(&description, bounds)?.files())
+        .filter(|listing| listing.all_files().is_some())?;
     let own = ProjectFiles::below(chart).files;
 
     let mut names = HashSet::new();

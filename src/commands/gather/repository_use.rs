@@ -9,10 +9,6 @@ use crate::rules::RepositoryUse;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// With more files or more text, a repository counts as unknown.
-const MOST_FILES: usize = 1_000;
-const MOST_BYTES: usize = 10_000_000;
-
 /// The files that count besides scripts, pages and YAML.
 const EXTENSIONS: [&str; 12] = [
     "bat",
@@ -44,7 +40,7 @@ impl LoadedConfig {
 }
 
 fn read(root: &Path) -> Option<RepositoryUse> {
-    let is_wanted = |path: &&PathBuf| {
+    let is_wanted = |path: &Path| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let extension = name.rsplit('.').next().unwrap_or("");
         let mut levels = path.strip_prefix(root).unwrap_or(path).ancestors();
@@ -53,18 +49,13 @@ fn read(root: &Path) -> Option<RepositoryUse> {
         (is_script(path) || is_yaml(path) || is_known) && !levels.any(|l| l.ends_with("src/test"))
     };
     let project = ProjectFiles::below(root);
-    let paths: Vec<&PathBuf> = project.files.iter().filter(is_wanted).collect();
-    if !project.is_complete || paths.len() > MOST_FILES {
-        return None;
-    }
+    let paths = project.select(is_wanted)?;
 
     let mut repository = RepositoryUse::default();
-    let mut room = MOST_BYTES;
     for path in paths {
         // Large files with SQL or YAML are data, or were generated.
         let is_data = is_yaml(path) || path.extension().is_some_and(|end| end == "sql");
         let text = read_text(path).or_else(|| is_data.then(String::new))?;
-        room = room.checked_sub(text.len())?;
         repository.add_file(&path.file_name()?.to_string_lossy(), &text);
     }
     Some(repository)

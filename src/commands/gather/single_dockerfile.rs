@@ -24,9 +24,6 @@ use crate::error::Error;
 use crate::io::{Bounds, ConfigFile};
 use std::path::{Path, PathBuf};
 
-/// With more scripts and manifests, fctl does not find out how a project builds its images.
-const MOST_FILES: usize = 3_000;
-
 pub(super) fn is_dockerfile(file: &ConfigFile, name: &str) -> bool {
     !file.by_directory && is_dockerfile_name(file_name(name)) && !is_yaml(Path::new(name))
 }
@@ -168,19 +165,16 @@ struct ProjectBuilds {
 impl ProjectBuilds {
     /// `None` if the project is too large.
     fn read(scope: &ProjectScope, bounds: &Bounds) -> Option<Self> {
-        let mut paths = Some(scope.files())
-            .filter(|project| project.is_complete)?
-            .files;
+        let project = scope.files();
         let mut builds = Self {
-            has_arguments: paths.iter().any(|path| path.ends_with("docker-bake.hcl")),
+            has_arguments: project
+                .files
+                .iter()
+                .any(|path| path.ends_with("docker-bake.hcl")),
             ..Self::default()
         };
-        paths.retain(|path| is_yaml(path) || is_script(path));
-        if paths.len() > MOST_FILES {
-            return None;
-        }
 
-        for path in &paths {
+        for path in project.select(|path| is_yaml(path) || is_script(path))? {
             builds.add_file(path, &read_text(path).unwrap_or_default(), bounds);
         }
         Some(builds)

@@ -153,8 +153,6 @@ fn call_without_python(
 
 /// True if a service inherits nothing, and no other compose file of the repository can change it.
 fn is_described_once(file: &ConfigFile, container: &DescribedContainer) -> bool {
-    const MOST_FILES: usize = 500;
-
     let Some(root) = repository_root(file) else {
         return false;
     };
@@ -168,8 +166,9 @@ fn is_described_once(file: &ConfigFile, container: &DescribedContainer) -> bool 
     };
 
     let project = ProjectFiles::below(&root);
-    let paths: Vec<&PathBuf> = project.files.iter().filter(|path| is_yaml(path)).collect();
-    project.is_complete && paths.len() <= MOST_FILES && !paths.iter().any(changes_service)
+    project
+        .select(is_yaml)
+        .is_some_and(|paths| !paths.iter().any(changes_service))
 }
 
 /// The jobs that a service submits whenever it starts. Empty if its command can choose between jobs, or stop one.

@@ -1,7 +1,6 @@
 //! Removes the faults of Kubernetes manifests that scripts, Dockerfiles and other manifests of the
 //! project refute.
 
-use super::containers::read_text;
 use super::file_text::FileText;
 use super::files_around::{has_word, is_script, is_yaml};
 use super::image_source::{ImageSource, ProjectImages};
@@ -21,9 +20,6 @@ use crate::io::{Bounds, ConfigFile};
 use std::cell::LazyCell;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
-
-/// With more text than this in its manifests and scripts, a project counts as unknown.
-const MOST_BYTES: usize = 20_000_000;
 
 /// Removes the faults that the project refutes. Without a project, uncertain faults are removed.
 pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest) {
@@ -237,8 +233,7 @@ impl Project {
 
     /// `None` if the project is too large.
     fn read(directory: &Path) -> Option<Self> {
-        let listing = Some(ProjectFiles::below(directory)).filter(|found| found.is_complete)?;
-        let is_wanted = |path: &PathBuf| {
+        let is_wanted = |path: &Path| {
             let extension = path.extension().unwrap_or_default();
             is_yaml(path)
                 || is_script(path)
@@ -250,15 +245,8 @@ impl Project {
                     .any(|e| extension == *e)
         };
 
-        let mut files = Vec::new();
-        let mut room = MOST_BYTES;
-        for path in listing.files.into_iter().filter(is_wanted) {
-            let text = read_text(&path).unwrap_or_default();
-            room = room.checked_sub(text.len())?;
-            files.push((path, text));
-        }
         Some(Self {
-            files,
+            files: ProjectFiles::below(directory).texts(is_wanted)?,
             root: directory.to_owned(),
             accounts: OnceLock::new(),
             images: OnceLock::new(),

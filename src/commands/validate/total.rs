@@ -10,6 +10,7 @@ use super::same_findings::join_same_lines;
 use super::stats::{AvailableFixes, FindingStats};
 use crate::cli::Validate;
 use crate::commands::config::verdict::CRASH_LOSES_JOBS;
+use crate::commands::gather::skipped_searches;
 use crate::commands::typed::TypedCommand;
 use crate::error::Error;
 use crate::report::folded::Notes;
@@ -131,6 +132,7 @@ impl Total {
         style: Style,
         report: &mut Report,
     ) {
+        self.left_out.extend(skipped_searches());
         report.left_out = std::mem::take(&mut self.left_out)
             .into_iter()
             .map(|(check, reason)| Skipped { check, reason })
