@@ -19,6 +19,7 @@ use crate::flink::Version;
 use crate::flink::start_from::{StartCommand, Submission};
 use crate::io::storage::FoundStartPoints;
 use crate::plan::repair::JobAfter;
+use crate::words::quoted;
 use std::collections::BTreeMap;
 
 /// The option that decides whether checkpoints outlive their job.
@@ -119,7 +120,7 @@ impl JobRestart {
             let id = self.points.job_id.as_deref().unwrap_or("ID");
             return Some(Advice::run(
                 "the job runs, and its next checkpoint replaces this one; to start the job elsewhere, first stop it with a savepoint",
-                format!("flink stop --savepointPath DIR {id}"),
+                format!("flink stop --savepointPath DIR {}", quoted(id)),
             ));
         }
 

@@ -6,6 +6,7 @@ use crate::config::manifest::{
 };
 use crate::flink::{Version, options};
 use crate::report::Severity;
+use crate::words::quoted;
 use std::path::Path;
 
 pub(super) static RULE: Rule = Rule {
@@ -144,6 +145,7 @@ fn report_checkout(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
 /// "create it first, ...: `mkdir -p ./state && sudo chown 9999:9999 ./state`"
 fn creation_text(directory: &str) -> String {
+    let directory = quoted(directory);
     format!(
         "create it first, in the directory of the compose file: `mkdir -p {directory} && sudo chown 9999:9999 {directory}`"
     )
@@ -224,6 +226,7 @@ fn message_and_help(volume: &str, mount_path: &str, effect: &str) -> (String, St
             creation_text(volume),
         )
     } else {
+        let mount_path = quoted(mount_path);
         (
             format!(
                 "the volume {volume} belongs to root, and Flink runs as the user flink: {effect}"

@@ -4,6 +4,7 @@ use super::live::YOUNG_MS;
 use super::{Check, ClusterRule, LiveFindings, LiveSubject, Rule, Topic};
 use crate::advice::Advice;
 use crate::report::{Message, Severity};
+use crate::words::quoted;
 
 pub(super) static RULE: Rule = Rule {
     id: "KB006",
@@ -70,7 +71,7 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
         );
         let help = Advice::run(
             "to find the latest checkpoint of the job",
-            format!("fctl recovery latest {}", job.id),
+            format!("fctl recovery latest {}", quoted(&job.id)),
         );
         findings.at(
             severity,

@@ -3,6 +3,7 @@
 use super::{Check, ClusterRule, LiveFindings, LiveSubject, Rule, Topic};
 use crate::advice::Advice;
 use crate::report::{Message, Severity};
+use crate::words::quoted;
 
 pub(super) static RULE: Rule = Rule {
     id: "KB010",
@@ -61,7 +62,7 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
         );
         let help = Advice::run(
             "to find the later checkpoint",
-            format!("fctl recovery latest {earlier_id}"),
+            format!("fctl recovery latest {}", quoted(earlier_id)),
         );
         findings.at(RULE.severity, &cluster.namespace, message, help);
     }

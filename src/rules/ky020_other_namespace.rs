@@ -3,6 +3,7 @@
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::FaultKind;
 use crate::report::Severity;
+use crate::words::quoted;
 
 pub(super) static RULE: Rule = Rule {
     id: "KY020",
@@ -73,7 +74,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             (Some(namespace), None) | (None, Some(namespace)) => (
                 Severity::Warning,
                 format!(
-                    "write `namespace: {namespace}` into the `metadata` of all objects of the cluster, unless you always apply them with `--namespace {namespace}`"
+                    "write `namespace: {namespace}` into the `metadata` of all objects of the cluster, unless you always apply them with `--namespace {}`",
+                    quoted(namespace)
                 ),
             ),
             (None, None) => continue,

@@ -7,6 +7,7 @@ use crate::config::manifest::{
 };
 use crate::flink::target::FileRole;
 use crate::report::Severity;
+use crate::words::quoted;
 
 pub(super) static RULE: Rule = Rule {
     id: "XF009",
@@ -288,7 +289,8 @@ fn check_clients(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let help = if *client == JobClient::Run {
             let place = command_file.as_ref().map(|name| format!(" in {name}"));
             format!(
-                "add `-m {service}:8081` behind `flink run`{}",
+                "add `-m {}:8081` behind `flink run`{}",
+                quoted(service),
                 place.unwrap_or_default()
             )
         } else {

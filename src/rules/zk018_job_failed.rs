@@ -5,7 +5,7 @@ use crate::advice::Advice;
 use crate::cluster::jobs::{JobProblem, JobProblemKind};
 use crate::cluster::reading::RestJob;
 use crate::report::Severity;
-use crate::words::time;
+use crate::words::{quoted, time};
 
 pub(super) static RULE: Rule = Rule {
     id: "ZK018",
@@ -72,6 +72,6 @@ fn failed_help(problem: &JobProblem<'_>) -> Advice {
     let job = problem.job;
     job.restart.clone().unwrap_or_else(|| {
         let text = "fix the cause; to find the latest checkpoint of the job, and the command that starts it again";
-        Advice::run(text, format!("fctl recovery latest {}", job.id))
+        Advice::run(text, format!("fctl recovery latest {}", quoted(&job.id)))
     })
 }

@@ -199,7 +199,7 @@ fn role_command(call: &ApiCall<'_>, user: &str) -> String {
     let resource = call.role_resource();
 
     let (role, scope) = match call.namespace {
-        Some(namespace) => ("role", format!(" -n {namespace}")),
+        Some(namespace) => ("role", format!(" -n {}", quoted(namespace))),
         None => ("clusterrole", String::new()),
     };
     let subject = match user.strip_prefix("system:serviceaccount:") {

@@ -7,6 +7,7 @@ use super::server::{ApiServer, MakeRequest};
 use crate::advice::Advice;
 use crate::io::http::{self, Tunnel, TunnelAnswer, Unanswered};
 use crate::io::login::{LoginNote, note};
+use crate::words::quoted;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use reqwest::StatusCode;
@@ -129,7 +130,7 @@ impl PodProxy {
 
     /// For example `kubectl port-forward -n flink pod/a 8081`.
     fn port_forward_text(&self) -> String {
-        let (namespace, pod, port) = (&self.namespace, &self.pod, self.port);
+        let (namespace, pod, port) = (quoted(&self.namespace), quoted(&self.pod), self.port);
         format!("kubectl port-forward -n {namespace} pod/{pod} {port}")
     }
 

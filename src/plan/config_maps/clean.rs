@@ -6,7 +6,7 @@ use super::repair::{MapCluster, MapPlan, has_lease};
 use crate::cluster::kubernetes::config_map::{ConfigMap, MapRole};
 use crate::cluster::kubernetes::lease::Lease;
 use crate::cluster::reading::Rest;
-use crate::words::span;
+use crate::words::{quoted, span};
 
 /// What a clean-up has to know besides the ConfigMaps.
 #[derive(Debug, Clone, Copy)]
@@ -88,7 +88,7 @@ fn check_deleted(input: MapCluster<'_>, options: MapCleanOptions<'_>) -> Result<
     if let Some(pod) = options.pods.first() {
         return Err(format!(
             "the cluster may still exist: the pod {pod} is a JobManager; if the pod belongs to another cluster, add --confirm {}",
-            input.reading.cluster_id
+            quoted(&input.reading.cluster_id)
         ));
     }
     check_old(unused_ms, options).map(|age| format!("the cluster has had no leader for {age}"))

@@ -7,6 +7,7 @@ use super::input::{
 use crate::cluster::namespaces::yarn_application;
 use crate::cluster::yarn::{AfterFailure, Application, Attempt};
 use crate::flink::target::Deployment;
+use crate::words::quoted;
 
 /// True if the cluster runs on YARN.
 pub(super) fn is_on(input: &PlanInput<'_>) -> bool {
@@ -156,7 +157,10 @@ fn check_next_attempt(application: &Application, number: i64, insists: bool) -> 
         ));
     }
 
-    let force = format!("--force --app {id} overrides this, and may end all jobs");
+    let force = format!(
+        "--force --app {} overrides this, and may end all jobs",
+        quoted(id)
+    );
     if !application.is_sure {
         return fail(format!(
             "attempt {number} may be the last one: its ApplicationMaster or YARN's ResourceManager does not report the limit; {force}"

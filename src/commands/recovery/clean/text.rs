@@ -60,7 +60,8 @@ fn need_text(need: &Need) -> String {
                 .to_owned()
         }
         Need::ClusterId { cluster_id } => format!(
-            "No pointer of this namespace leads to a file in this directory. If it is the right directory, add --confirm {cluster_id}."
+            "No pointer of this namespace leads to a file in this directory. If it is the right directory, add --confirm {}.",
+            quoted(cluster_id)
         ),
     }
 }

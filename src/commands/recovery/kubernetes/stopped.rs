@@ -12,7 +12,7 @@ use crate::error::Error;
 use crate::io::Runtimes;
 use crate::io::kubernetes::lists::list_job_manager_pods;
 use crate::plan::config_maps::edit::lease_text;
-use crate::words::span;
+use crate::words::{quoted, span};
 use std::time::{Duration, Instant};
 
 const STOP: &str =
@@ -66,7 +66,7 @@ pub(crate) fn check_no_pod(
         return Ok(());
     };
 
-    let id = &subject.maps.reading.cluster_id;
+    let id = quoted(&subject.maps.reading.cluster_id);
     Err(Error::refused(
         format!(
             "the pod {} is a JobManager, which can take the lease at any moment",

@@ -161,7 +161,7 @@ fn of_several(jobs: &[JobRestart]) -> Screen {
 /// The command that starts one of several jobs, with what it starts. If the job must not be submitted,
 /// it is the command that says more.
 fn command(job: &JobRestart, now_ms: i64) -> (String, String) {
-    let id = job.points.job_id.as_deref().unwrap_or("");
+    let id = job.points.job_id.as_deref().map(quoted).unwrap_or_default();
     match (&job.points.latest, &job.command) {
         (Some(latest), Some(command)) => {
             let facts = facts_text(latest, now_ms);

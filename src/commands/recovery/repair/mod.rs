@@ -26,7 +26,7 @@ use crate::io::apply::Undone;
 use crate::plan::repair::{self, RepairInput, RepairPlan};
 use crate::plan::results::AfterRepair;
 use crate::report::{Format, Report, Section, Style};
-use crate::words::counted;
+use crate::words::{counted, quoted};
 use std::collections::BTreeMap;
 
 /// What became of a plan.
@@ -178,7 +178,8 @@ pub(crate) fn check_allowed(args: &RecoveryRepair, recovery: &StorageReading) ->
             recovery.name()
         ),
         format!(
-            "stop the JobManagers and wait until their ZooKeeper sessions have expired; if they crash one after the other, add --force {id}"
+            "stop the JobManagers and wait until their ZooKeeper sessions have expired; if they crash one after the other, add --force {}",
+            quoted(&id)
         ),
     ))
 }
