@@ -26,6 +26,7 @@ mod images;
 mod jars;
 mod jobs;
 mod jvm_flags;
+mod kafka_broker;
 mod latch;
 mod legacy;
 mod lost_state;

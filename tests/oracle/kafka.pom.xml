@@ -1,0 +1,13 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <!-- The broker of Kafka, with its dependencies. -->
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>fctl.tests</groupId>
+  <artifactId>kafka</artifactId>
+  <version>0</version>
+  <packaging>pom</packaging>
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.kafka</groupId><artifactId>${jar}</artifactId><version>${release}</version>
+    </dependency>
+  </dependencies>
+</project>
