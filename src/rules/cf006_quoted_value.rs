@@ -105,6 +105,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 /// True for `FLINK_PROPERTIES` of Bitnami's image, which appends the text to `config.yaml` as it
 /// is.
 fn is_appended_to_yaml(subject: &Subject<'_>) -> bool {
+    // fctl does not know the processes of each such service, so this reads the text.
     let lines = subject
         .source
         .text

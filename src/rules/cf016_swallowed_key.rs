@@ -145,14 +145,16 @@ fn report(
     // Another line can set the same option.
     let is_lost = |option: &&JoinedOption| subject.config.get(&option.key).is_none();
     let lost: Vec<&JoinedOption> = options.iter().filter(is_lost).collect();
+    let cause = if is_file_as_key(entry, meant) {
+        "the name of a file is no option"
+    } else {
+        "a line break is missing"
+    };
     let (severity, what) = if lost.is_empty() {
-        (Severity::Warning, "a line break is missing".to_owned())
+        (Severity::Warning, cause.to_owned())
     } else {
         let keys = keys_text(&lost);
-        (
-            Severity::Error,
-            format!("{keys}, because a line break is missing"),
-        )
+        (Severity::Error, format!("{keys}, because {cause}"))
     };
     let severity = if consequence.is_empty() {
         severity
@@ -187,6 +189,11 @@ fn report(
         .changes(subject, joined_keys.chain([entry.key.as_str()]));
 }
 
+/// True for `flink-conf.yaml: "rest.port: 8081"`. `meant` is the text in front of the first option.
+fn is_file_as_key(entry: &Entry, meant: &str) -> bool {
+    meant.is_empty() && entry.key.ends_with(".yaml")
+}
+
 /// The names of all options, for the title of an edit: `` `a`, `b` ``.
 fn names_text(options: &[JoinedOption]) -> String {
     let names = options.iter().map(|option| format!("`{}`", option.key));
@@ -214,7 +221,7 @@ fn help_text(subject: &Subject<'_>, entry: &Entry, text: &str, option: &JoinedOp
     let is_scalar = entry.key_span == entry.value_span;
     if is_scalar && written.starts_with('>') {
         "write `|` instead of `>`: YAML joins the lines below `>` to one".to_owned()
-    } else if meant.is_empty() && entry.key.ends_with(".yaml") {
+    } else if is_file_as_key(entry, meant) {
         format!("{own_line}, in the place of `{}`", entry.key)
     } else if meant.is_empty() && written.starts_with(['>', '|']) {
         let sign = &written[..1];

@@ -18,7 +18,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 Options that other Flink versions have, but this one does not have. This is an error for options of high availability
 and restarts that have another name here, otherwise a warning. A `true` or `false` for an option that was removed without
-a successor is only an info, unless `--flink-version` asks about that version.
+a successor is only an info, unless `--flink-version` asks about that version. `mesos.*` and `web.backpressure.*` are
+always infos.
 
 Also options that were removed before 1.12. Flink up to 1.20 still names them in constants, but does not read them.
 They are info if the value is `false`, because then nothing is missing. If a file has only old names for
@@ -72,6 +73,12 @@ fn is_told(subject: &Subject<'_>, entry: &Entry) -> bool {
     entry.key == "high-availability.type" && subject.settings.ha.mode.entry().is_none()
 }
 
+/// A cluster that still has the options of Mesos does not run on it. Nor does Flink still take
+/// samples to measure back pressure.
+fn is_of_removed_feature(key: &str) -> bool {
+    key.starts_with("mesos.") || key.starts_with("web.backpressure.")
+}
+
 fn is_switch(entry: &Entry) -> bool {
     let text = entry.text();
     text.eq_ignore_ascii_case("true") || text.eq_ignore_ascii_case("false")
@@ -92,8 +99,7 @@ fn elsewhere(
     let is_gone = current_key.is_none() && releases.last().is_some_and(|last| last < version);
     let is_left_over =
         is_gone && is_switch(entry) && subject.target.version_how != FactSource::Given;
-    // A cluster that still has the options of Mesos does not run on it.
-    let severity = if entry.key.starts_with("mesos.") || keeps_default || is_left_over {
+    let severity = if is_of_removed_feature(&entry.key) || keeps_default || is_left_over {
         Severity::Info
     } else if is_critical(&entry.key) && current_key.is_some() {
         Severity::Error

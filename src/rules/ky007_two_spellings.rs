@@ -25,7 +25,7 @@ wins. The current name wins over old ones. Among old names, the one that the Fli
 if both have the same value, and for a directory under a name that was already old in Flink 1.12.
 
 Also `jobmanager.heap.size` and `taskmanager.heap.size` beside the option that replaced them. That is an info if they
-still have the value with which old Flink versions came. With the image of 1.18, `env.java.opts` in `FLINK_PROPERTIES`
+have its value, or the one with which old Flink versions came. With the image of 1.18, `env.java.opts` in `FLINK_PROPERTIES`
 loses against `env.java.opts.all` in the image's own file.
 
 ## Why it matters
@@ -134,7 +134,7 @@ fn check_old_heap_size(subject: &Subject<'_>, findings: &mut Findings<'_>, proce
     for old in old_keys.iter().filter_map(|key| config.get(key)) {
         // With an empty size, somebody wanted the other option to count.
         let is_empty = ["\"\"", "''"].contains(&old.text().as_ref());
-        let severity = if is_empty || is_shipped(old) {
+        let severity = if is_empty || is_shipped(old) || old.text() == current.text() {
             Severity::Info
         } else {
             Severity::Warning

@@ -18,7 +18,7 @@ pub(super) static RULE: Rule = Rule {
 Each `.py` file that imports from PyFlink, if you name it or `--recursive` finds it:
 
 - It imports a name that `pyflink.common`, `pyflink.datastream` or `pyflink.table` does not have. Imports below `try` or `if` are
-  not checked.
+  not checked, nor is Confluent's `pyflink.table.confluent`.
 - It uses a source or a sink that is written in Python. `SourceFunction` and `SinkFunction` only wrap classes of Java.
 - `map`, `flat_map` or `process` has no `output_type`, and its results go to a sink with `SimpleStringSchema`.
 - A function has a parameter for a collector, or calls `ctx.output` or `ctx.collect`. PyFlink uses `yield` instead.

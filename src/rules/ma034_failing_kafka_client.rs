@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = Rule {
 The jobs around a compose file that starts Flink and Kafka. The rule reports the first job with one of these:
 
 - A `KafkaSink` or a table is exactly-once, and no file of the repository names `transaction.timeout.ms` or the broker's
-  `transaction.max.timeout.ms`. fctl does not compare their values.
+  `transaction.max.timeout.ms`. Lines with only a comment do not count. fctl does not compare the values.
 - The only `KafkaSource` starts at `committedOffsets()` without an argument, and no script sets the offsets of a group.
 
 ## Why it matters

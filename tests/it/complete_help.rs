@@ -147,3 +147,18 @@ fn a_variable_with_a_string_has_no_field() {
     ];
     expect![[r#"write `_` instead of `-` in each place where the template uses the variable; if the variable is a string, also write `index .Values $name "field"` instead of `index .Values $name.field`"#]].assert_eq(&help("CF021", &files));
 }
+
+#[test]
+fn a_path_is_one_word_of_a_command() {
+    let options = r"state.checkpoints.dir: file:///a;b/c\nexecution.checkpointing.interval: 1min";
+    let with_volume = |volume| {
+        let services = with_options(options, &format!("volumes: ['{volume}:/a;b']"));
+        help(
+            "CP011",
+            &[("compose.yaml", &(services + "volumes: {state: {}}\n"))],
+        )
+    };
+
+    expect!["create it first, in the directory of the compose file: `mkdir -p './my state;date' && sudo chown 9999:9999 './my state;date'`"].assert_eq(&with_volume("./my state;date"));
+    expect!["build an image with `RUN install -d -o flink -g flink '/a;b'` (as root); if the volume exists already, run `chown flink:flink '/a;b'` as root in the container"].assert_eq(&with_volume("state"));
+}

@@ -247,3 +247,27 @@ fn with_two_clusters_a_job_belongs_to_the_one_that_names_its_class() {
     assert_eq!(with(client), WRITE_ADDRESS);
     assert_eq!(with(""), "");
 }
+
+#[test]
+fn a_comment_sets_no_timeout() {
+    let sink = "KafkaSink.builder().setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)";
+    let is_reported =
+        |name, text| !help_for("MA034", &compose("", KAFKA), sink, &[(name, text)]).is_empty();
+
+    assert!(is_reported(
+        "README.md",
+        "Later: look at transaction.timeout.ms"
+    ));
+    assert!(is_reported(
+        "job.properties",
+        "# transaction.timeout.ms=60000"
+    ));
+    assert!(!is_reported(
+        "job.properties",
+        "transaction.timeout.ms=60000"
+    ));
+    assert!(!is_reported(
+        "README.md",
+        "Set transaction.timeout.ms to 60000."
+    ));
+}

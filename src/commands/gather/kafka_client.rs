@@ -57,18 +57,35 @@ impl KafkaPreparations {
     fn read(root: &Path) -> Self {
         let files = ProjectFiles::below(root)
             .texts(|path| can_configure_job(path) || has_extension(path, &["cfg", "json"]));
-        let may_have = |words: &[&str]| {
-            let has_word = |(_, text): &(PathBuf, String)| {
-                contains_any(&text.to_lowercase().replace(['.', '_', '-'], ""), words)
+        let Some(files) = files else {
+            return Self {
+                sets_timeout: true,
+                commits_offsets: true,
             };
-            files
-                .as_ref()
-                .is_none_or(|files| files.iter().any(has_word))
         };
 
+        let settings: String = files
+            .iter()
+            .flat_map(|(path, text)| setting_lines(path, text))
+            .collect();
+        let settings = settings.to_lowercase().replace(['.', '_', '-'], "");
         Self {
-            sets_timeout: may_have(&["transactiontimeout", "transactionmaxtimeout"]),
-            commits_offsets: may_have(&["resetoffsets", "consumergroupoffsets"]),
+            sets_timeout: contains_any(&settings, &["transactiontimeout", "transactionmaxtimeout"]),
+            commits_offsets: contains_any(&settings, &["resetoffsets", "consumergroupoffsets"]),
         }
     }
+}
+
+/// The lines of a file without its comments. A page can set something only with a value or a flag.
+fn setting_lines<'a>(path: &Path, text: &'a str) -> impl Iterator<Item = &'a str> + use<'a> {
+    let is_page = has_extension(path, &["md"]);
+    text.split_inclusive('\n')
+        .map(str::trim_start)
+        .filter(move |line| {
+            if is_page {
+                line.contains("--") || line.contains(|c: char| c == '=' || c.is_ascii_digit())
+            } else {
+                !["#", "//", "-- "].iter().any(|sign| line.starts_with(sign))
+            }
+        })
 }

@@ -32,6 +32,11 @@ fn parse_row(line: &'static str) -> Option<Row> {
 
 /// True if the table would have this name, if it existed.
 pub(super) fn is_covered(module: &str, name: &str) -> bool {
+    // The package confluent-flink-table-api-python-plugin adds this module.
+    if format!("{module}.{name}.").starts_with("pyflink.table.confluent.") {
+        return false;
+    }
+
     let package = module
         .strip_prefix("pyflink.")
         .and_then(|rest| rest.split('.').next());
