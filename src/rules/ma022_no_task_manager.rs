@@ -16,6 +16,8 @@ Compose files whose only service with Flink is a JobManager, with an image of th
 The rule is silent if a TaskManager can come from elsewhere: a YAML file, script or README around the file mentions one,
 the file includes others, or the JobManager is open to other hosts (port 6123, an external network, high availability).
 
+The rule also reports a service with `command: taskmanager` whose Dockerfile has `jobmanager.sh` as its `ENTRYPOINT`.
+
 ## Why it matters
 In such a cluster, the JobManager starts no TaskManagers by itself. The web interface works and accepts jobs, but there are
 no slots in which they could run.
@@ -44,14 +46,20 @@ All.",
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    let faults = subject.target.started.faults.iter();
-    for fault in faults.filter(|fault| fault.kind == FaultKind::NoTaskManager) {
-        findings
-            .at(
-                Severity::Warning,
-                fault.place,
+    for fault in &subject.target.started.faults {
+        let (message, help) = match fault.kind {
+            FaultKind::NoTaskManager => (
                 "no service starts a TaskManager: jobs get no slots",
-            )
-            .help("add a service with the same image that runs `taskmanager`");
+                "add a service with the same image that runs `taskmanager`",
+            ),
+            FaultKind::JobManagerAsEntrypoint => (
+                "this service starts no TaskManager: ENTRYPOINT in its Dockerfile runs jobmanager.sh, whatever the command is",
+                "delete ENTRYPOINT, and base the Dockerfile on the image `flink`, whose start script knows this command",
+            ),
+            _ => continue,
+        };
+        findings
+            .at(Severity::Warning, fault.place, message)
+            .help(help);
     }
 }

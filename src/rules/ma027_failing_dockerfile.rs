@@ -23,6 +23,8 @@ The last stage of each Dockerfile that you name, or that `--recursive` finds:
   `|| true` in a `COPY`. If a compose file builds the Dockerfile, MA020 reports these mistakes there.
 - With any base, it downloads a replaced release of Flink from `dlcdn.apache.org`, `downloads.apache.org` or a mirror. Apache moves
   such releases to its archive (see pull request 170 of apache/flink-docker). fctl does not ask the server.
+- It downloads Kafka 3.8 or older from such a server.
+- It needs `central.maven.org` or `pool.sks-keyservers.net`. These names were removed in 2020 and 2021.
 - It downloads a jar of Flink from Maven Central in a version with only two numbers, such as 1.16.
 - It calls `apt-get update` on Debian 10 or older, whose packages have moved to `archive.debian.org`. That is the system of tags
   with `buster`, and by their dates that of Flink's images up to 1.11.3, 1.12.4 and 1.13.1.
@@ -41,6 +43,11 @@ The last stage of each Dockerfile that you name, or that `--recursive` finds:
 
 The rule does not check a Dockerfile with `{{`, or with an `ARG` that has no default. A search also leaves out names such as
 `Dockerfile.old` and `draft/Dockerfile`, and each Dockerfile with `ARG` if the project gives any build an argument.
+An `ARG` for the id of a user or group, such as `DOCKER_GID`, does not count.
+
+A service without `build` has a Dockerfile, too, if another file of the Git repository builds exactly its `image`, for example
+with `docker build -t NAME`. If nothing builds a name such as `my-flink`, fctl takes the only Dockerfile for Flink beside the
+compose file. Other rules then check the service like one with `build`, and this rule reports wrong packages for PyFlink at `image`.
 
 ## Why it matters
 The build fails. Without `--fail`, curl saves the error page as the jar: the build then succeeds, and the jobs fail.
@@ -117,6 +124,18 @@ fn step_message_and_help(fault: &StepFault) -> (String, String) {
         StepFault::ArchivedCentos => (
             "the mirrors of this CentOS have been shut down: yum fails, and Docker cannot build the image".to_owned(),
             "in the files of /etc/yum.repos.d, first replace `mirrorlist` by a `baseurl` on vault.centos.org; or start from Flink's own image",
+        ),
+        StepFault::ArchivedKafka => (
+            "this release of Kafka has been replaced, and Apache removes such releases from its mirrors: the download then fails".to_owned(),
+            "download the same file from https://archive.apache.org/dist/kafka/",
+        ),
+        StepFault::OldCentral => (
+            "the host central.maven.org no longer exists: the download fails".to_owned(),
+            "begin each such address with https://repo1.maven.org",
+        ),
+        StepFault::ClosedKeyPool => (
+            "the key servers of sks-keyservers.net have been shut down: gpg does not get the key".to_owned(),
+            "write `--keyserver keyserver.ubuntu.com`",
         ),
         StepFault::RemovedPackage(package) => (
             format!("the Ubuntu of this Flink image has no package `{package}`: Docker cannot build the image"),

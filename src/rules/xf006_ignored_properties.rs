@@ -20,6 +20,7 @@ pub(super) static RULE: Rule = Rule {
 - Services of a compose file whose `entrypoint` is a program in Flink's `bin`, such as `sql-gateway.sh`. Also services whose
   Dockerfile has an `ENTRYPOINT` that neither calls the start script nor reads `FLINK_PROPERTIES`, if fctl can read each script
   that it names. Other findings about these options are at most infos.
+- Services whose Dockerfile only unpacks Flink's archive. No script in it reads `FLINK_PROPERTIES` or `JOB_MANAGER_RPC_ADDRESS`.
 - Variables that should set an option, but that no script of these images reads: `FLINK_CONF_FILE`,
   `TASK_MANAGER_HEAP_SIZE`, or `taskmanager.numberOfTaskSlots` as a variable of its own.
 - A service that lists `FLINK_PROPERTIES` several times. Docker Compose keeps only the last.
@@ -135,6 +136,7 @@ fn variable_message(fault: &FaultKind) -> Option<VariableMessage> {
             program,
             is_in_dockerfile,
             is_first: true,
+            is_unpacked: false,
         } => return Some(script_message(program, *is_in_dockerfile)),
         FaultKind::UnreadVariable {
             variable,
@@ -177,7 +179,7 @@ fn variable_message(fault: &FaultKind) -> Option<VariableMessage> {
         FaultKind::StrategyOfTaskManager { service } => return Some(strategy_message(service)),
         FaultKind::ClientWithoutInterval { client } => return Some(interval_message(client)),
         FaultKind::HeapInVariable { variable } => return Some(heap_message(variable)),
-        _ => return None,
+        _ => return archive_message(fault),
     };
     Some(VariableMessage { message, help })
 }
@@ -235,6 +237,23 @@ fn script_message(program: &str, is_in_dockerfile: bool) -> VariableMessage {
         ),
         help: help.to_owned(),
     }
+}
+
+fn archive_message(fault: &FaultKind) -> Option<VariableMessage> {
+    let variable = match fault {
+        FaultKind::UnreadAddress => "JOB_MANAGER_RPC_ADDRESS",
+        FaultKind::ReplacedScript {
+            is_unpacked: true,
+            is_first: true,
+            ..
+        } => "FLINK_PROPERTIES",
+        _ => return None,
+    };
+
+    Some(VariableMessage {
+        message: format!("{variable} has no effect: the Dockerfile unpacks Flink's archive, in which no script reads it"),
+        help: "base the Dockerfile on the image `flink`, without ENTRYPOINT, and write the role as the `command`, for example taskmanager".to_owned(),
+    })
 }
 
 fn heap_message(variable: &str) -> VariableMessage {

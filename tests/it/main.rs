@@ -92,6 +92,7 @@ mod other_readings;
 mod other_setups;
 mod other_tools;
 mod overlooked_setups;
+mod own_builds;
 mod own_images;
 mod paths;
 mod plain_files;

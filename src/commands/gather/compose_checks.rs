@@ -16,6 +16,7 @@ use super::job_directory::job_directory_fault;
 use super::listed_file::is_listed;
 use super::missing_jars::missing_jar;
 use super::missing_paths::{is_missing_context, is_missing_file};
+use super::own_start::own_start_fault;
 use super::readers::{ServiceFile, find_service};
 use super::replaced_script::{add_replaced_scripts, dockerfile_program};
 use super::s3_server::missing_s3_option;
@@ -77,6 +78,24 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         let was_only_for_faults = had_faults && inner.started.faults.is_empty() && is_empty(inner);
         !was_only_for_faults || is_listed(text.file)
     });
+}
+
+/// The images of a compose file that the repository builds in another file.
+pub(super) fn outside_images(text: &FileText<'_>, content: &str) -> Vec<String> {
+    let bounds = &text.file.bounds;
+    let path = text
+        .path
+        .as_deref()
+        .filter(|_| content.contains("services:"));
+    let Some(path) = path.and_then(|path| bounds.real_path(path)) else {
+        return Vec::new();
+    };
+
+    let services = services_of(&path, bounds);
+    let images = services
+        .iter()
+        .filter_map(|service| service.outside_image());
+    images.map(str::to_owned).collect()
 }
 
 fn has_compose_name(path: &str) -> bool {
@@ -141,6 +160,8 @@ fn is_confirmed(
         )
         | FaultKind::NameOnHost { .. }
         | FaultKind::NoJobJar
+        | FaultKind::UnreadAddress
+        | FaultKind::JobManagerAsEntrypoint
         | FaultKind::MovedBitnamiImage
         | FaultKind::UncheckedJobs { .. }
         | FaultKind::WrongContainer { .. }
@@ -208,7 +229,10 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
         FaultKind::PendingJobCheck(check) => {
             fault.kind = FaultKind::Job(find_job_fault(file, *check)?);
         }
-        FaultKind::UncheckedProgram { service } => fault.kind = unstartable_script(file, service)?,
+        FaultKind::UncheckedProgram { service } => {
+            fault.kind =
+                unstartable_script(file, service).or_else(|| own_start_fault(file, service))?;
+        }
         FaultKind::UncheckedScale { service } => fault.kind = scaling_fault(file, service)?,
         FaultKind::UncheckedJars => *fault = missing_jar(file, fault.place)?,
         _ => {}

@@ -8,20 +8,22 @@ use super::directory_names::{DirectoryNames, is_resource};
 use super::download_script::insert_download_scripts;
 use super::mounted_file::copied_at_start;
 pub(super) use super::mounted_file::{MountedFile, file_at};
+use super::outside_build::services_with_builds;
+pub(super) use super::plain_path::normalized;
 use super::project_files::root_above;
 pub(super) use super::small_file::read_text;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage, GivenFile};
 use crate::config::manifest::{
     ComposeBuild, ComposeService, ComposeVariables, ContainerUser, FlinkProcess, ImageMaker,
-    ImageVariables, ImageVersion, Role, contains_any, read_services,
+    ImageVariables, ImageVersion, Role, contains_any,
 };
 use crate::flink::Version;
 use crate::io::Bounds;
 use std::cell::{LazyCell, RefCell};
 use std::collections::HashMap;
 use std::os::unix::fs::MetadataExt as _;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -272,7 +274,8 @@ fn service_containers(
         };
         let text =
             read_text(&path).filter(|text| text.contains("services") && may_start_flink(text));
-        let services = read_services(text.as_deref().unwrap_or("")).into_iter();
+        let services =
+            services_with_builds(&path, text.as_deref().unwrap_or(""), bounds).into_iter();
         containers.extend(services.map(|mut service| {
             if let Some(image) = service.image.as_mut().filter(|image| image.contains("${")) {
                 *image = variables.resolve(image);
@@ -546,22 +549,12 @@ fn sort_files(
     (config_files, misplaced_files)
 }
 
-/// An absolute path without `.` and `..`.
-pub(super) fn normalized(path: &Path) -> PathBuf {
-    let mut normalized = PathBuf::new();
-    for part in path.components() {
-        match part {
-            Component::CurDir => {}
-            Component::ParentDir => {
-                normalized.pop();
-            }
-            part => normalized.push(part),
-        }
-    }
-    normalized
-}
-
 impl DescribedContainer {
+    /// The name of its image, if another file than its compose file builds that image.
+    pub(super) fn outside_image(&self) -> Option<&str> {
+        self.build.as_ref()?.outside_image.as_deref()
+    }
+
     /// Where the source of a `COPY` in the Dockerfile of a service is on this machine.
     pub(super) fn path_of_copy(&self, source: &str) -> Option<PathBuf> {
         let context = &self.build.as_ref()?.context;

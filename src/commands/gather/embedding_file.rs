@@ -38,7 +38,8 @@ pub(super) fn read(
     let content = decoded_text(text.bytes);
     let is_object = manifest::is_object(&content);
 
-    let mut manifest = manifest::find(&content);
+    let mut manifest =
+        manifest::find_with_builds(&content, &compose_checks::outside_images(text, &content));
     manifest.inner.retain(embedded::is_ours);
     let has_guess = manifest.inner.iter().any(|inner| inner.is_guess);
     if has_guess && !is_object && is_flinks_own_file(text, &content, file_name, args) {

@@ -64,6 +64,12 @@ const fn depends_on_dockerfile_name(fault: &FaultKind) -> bool {
 
 /// The first fault of a build, and its connectors for Flink 1.
 fn faults_of_build(file: &ConfigFile, container: &DescribedContainer) -> Vec<FaultKind> {
+    if container.outside_image().is_some() {
+        return fault_of_outside_build(file, container)
+            .into_iter()
+            .collect();
+    }
+
     let bounds = &file.bounds;
     let refusal = missing_dockerfile(container, bounds)
         .or_else(|| missing_base(container, bounds))
@@ -88,6 +94,24 @@ fn faults_of_build(file: &ConfigFile, container: &DescribedContainer) -> Vec<Fau
         .or_else(|| local_base(container))
         .or_else(|| connector_as_plugin(file, container));
     first.into_iter().chain(old_connectors).collect()
+}
+
+/// The first fault of a build that Compose does not run. The faults that the Dockerfile shows by
+/// itself are reported there.
+fn fault_of_outside_build(file: &ConfigFile, container: &DescribedContainer) -> Option<FaultKind> {
+    if let Some(first) = faults_of_steps(container).next() {
+        let lacks_library = matches!(first, FaultKind::ThinConnector { .. })
+            || matches!(first, FaultKind::OldGuava { .. }) && may_write_to_kafka(file);
+        return lacks_library.then_some(first);
+    }
+
+    let bounds = &file.bounds;
+    other_package(container, bounds)
+        .or_else(|| unfitting_version(container, bounds))
+        .or_else(|| conflicting_packages(container, bounds))
+        .map(FaultKind::FailingBuild)
+        .or_else(|| old_job(file, container))
+        .or_else(|| connector_as_plugin(file, container))
 }
 
 /// False if the repository has jobs, and none has a sink or a table for Kafka.

@@ -1,7 +1,8 @@
 //! Searches the files around a compose file or a manifest for what they say about it.
 
-use super::containers::{normalized, read_text};
+use super::plain_path::normalized;
 use super::project_files::ProjectFiles;
+use super::small_file::read_text;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::manifest::{contains_any, file_name};
 use crate::io::Bounds;

@@ -1,7 +1,7 @@
-//! Finds the Dockerfile from which a project builds the image of a FlinkDeployment.
+//! Finds the Dockerfile from which a project builds the image of a FlinkDeployment or a service.
 
-use super::containers::normalized;
 use super::files_around::is_yaml;
+use super::plain_path::normalized;
 use crate::config::dockerfile::{self, BuiltImage, is_dockerfile_name};
 use crate::config::manifest::{
     ImageBuild, ImageVersion, UNKNOWN_VALUE, contains_any, file_name, image_builds, only_value,
@@ -181,6 +181,58 @@ impl ProjectImages {
         source.may_be_newer = !has_tag && image.contains('/') && tag.contains(char::is_numeric);
         source.is_certain &= !has_other_name;
         Some(source)
+    }
+
+    /// As [`Self::source_of`], but only a build with exactly this name counts.
+    pub(super) fn source_with_name(&self, manifest: &Path, image: &str) -> Option<ImageSource> {
+        let has_name =
+            |build: &&LocatedBuild| build.names.iter().any(|name| is_same_image(name, image));
+        self.source_of_builds(manifest, self.builds.iter().filter(has_name).collect())
+    }
+
+    /// The stage of a Dockerfile that is built under the name `image`. `None` for the last one.
+    pub(super) fn stage_of(&self, dockerfile: &Path, image: &str) -> Option<String> {
+        let build = self.builds.iter().find(|build| {
+            build.dockerfile.as_deref() == Some(dockerfile)
+                && build.names.iter().any(|name| is_same_image(name, image))
+        });
+        build?.stage.clone()
+    }
+
+    /// The only Dockerfile for Flink beside a manifest, if no file builds it or the `image`.
+    /// People then build the image by hand.
+    pub(super) fn unbuilt_source_beside(
+        &self,
+        manifest: &Path,
+        image: &str,
+    ) -> Option<ImageSource> {
+        let directory = manifest.parent()?;
+        let dockerfile = only_value(
+            self.of_flink
+                .iter()
+                .filter(|path| path.starts_with(directory)),
+        )?;
+        let is_related = |build: &LocatedBuild| {
+            build.dockerfile.as_ref() == Some(dockerfile)
+                || build
+                    .names
+                    .iter()
+                    .any(|name| name_and_tag(name).0 == name_and_tag(image).0)
+        };
+        if dockerfile.parent() != Some(directory) || self.builds.iter().any(is_related) {
+            return None;
+        }
+
+        let mut source = self.read_source(dockerfile, None)?;
+        source.context = Some(directory.to_owned());
+
+        // The image can be the base of this Dockerfile, or be left from an earlier version of it.
+        // `flink:1.0` and `flink:1.1` are usually names of local builds.
+        let base = ImageVersion::of(&source.built.base)
+            .filter(|base| base.is_official && base.is_at_least((1, 2)))?;
+        let fits_tag = ImageVersion::of(image)
+            .is_none_or(|named| named.is_latest() || named.is_same_release(&base));
+        fits_tag.then_some(source)
     }
 
     fn source_of_builds(
@@ -380,5 +432,14 @@ pub(super) fn lacks_default(dockerfile: &str) -> bool {
     let with_default: BTreeSet<&str> = arguments(dockerfile)
         .filter_map(|text| Some(text.split_once('=')?.0))
         .collect();
-    arguments(dockerfile).any(|text| !text.contains('=') && !with_default.contains(text))
+    arguments(dockerfile)
+        .any(|text| !text.contains('=') && !with_default.contains(text) && !is_owner_id(text))
+}
+
+/// True for `HOST_UID` and `DOCKER_GID=999`. Such an argument chooses no version and no file.
+pub(super) fn is_owner_id(argument: &str) -> bool {
+    !argument.contains(' ')
+        && argument
+            .split(['_', '='])
+            .any(|part| ["GID", "UID"].contains(&part))
 }

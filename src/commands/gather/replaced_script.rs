@@ -2,6 +2,7 @@
 //! start script of the image.
 
 use super::containers::{DescribedContainer, read_text};
+use super::own_start::script_of_archive;
 use super::readers::{ServiceFile, find_service};
 use super::started_command::host_file;
 use crate::config::manifest::{
@@ -125,6 +126,7 @@ fn replaced_script(file: &ConfigFile, inner: &EmbeddedConfig) -> Option<Containe
     Some(ContainerFault {
         kind: FaultKind::ReplacedScript {
             program,
+            is_unpacked: script_of_archive(&container).is_some(),
             is_in_dockerfile: variables.entrypoint.is_none(),
             is_first: true,
         },
@@ -159,6 +161,10 @@ fn program_that_ignores_variable(
     file: &ConfigFile,
     container: &DescribedContainer,
 ) -> Option<String> {
+    if let Some(script) = script_of_archive(container) {
+        return Some(script.to_owned());
+    }
+
     let Some(program) = &container.variables.entrypoint else {
         return dockerfile_program(file, container, &READING_TEXTS);
     };

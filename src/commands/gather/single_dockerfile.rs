@@ -9,7 +9,7 @@ use super::directory_names::is_old_copy;
 use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
 use super::files_around::{is_script, is_yaml};
-use super::image_source::{arguments, lacks_default, own_images_in};
+use super::image_source::{arguments, is_owner_id, lacks_default, own_images_in};
 use super::missing_java::starts_job_without_java;
 use super::unexplained_copy::copy_without_source;
 use super::workload_checks::image_source;
@@ -188,7 +188,9 @@ impl ProjectBuilds {
 
         if text.contains("build:") {
             self.has_arguments |= text.contains("args:");
-            let services = services_of(path, bounds).into_iter();
+            let services = services_of(path, bounds)
+                .into_iter()
+                .filter(|service| service.outside_image().is_none());
             self.of_services
                 .extend(services.filter_map(|service| service.dockerfile.clone()));
         }
@@ -204,6 +206,6 @@ impl ProjectBuilds {
 
     /// True if a build can have other versions than the Dockerfile shows.
     fn can_change(&self, dockerfile: &str) -> bool {
-        self.has_arguments && arguments(dockerfile).next().is_some()
+        self.has_arguments && !arguments(dockerfile).all(is_owner_id)
     }
 }

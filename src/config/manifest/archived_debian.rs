@@ -15,14 +15,48 @@ const APT_SETTINGS: [&str; 4] = ["/etc/apt", "allow", "apt_", "sources"];
 
 /// Reports `apt-get update`, unless an earlier step can give apt other servers.
 pub(super) fn archived_debian(image: &BuiltImage) -> Option<FaultKind> {
-    let is_update = |step: &&String| apt_command(step).is_some_and(|call| call.ends_with("update"));
-    let call = image.required_steps.iter().find(is_update)?;
+    let call = image
+        .required_steps
+        .iter()
+        .find(|step| is_update(step))
+        .or_else(|| installation_after_update(image))?;
 
     (has_archived_debian(&image.base) && !may_change_servers(image, call, &APT_SETTINGS)).then(
         || FaultKind::ArchivedDebian {
             base: image.base.clone(),
         },
     )
+}
+
+fn is_update(command: &str) -> bool {
+    apt_command(command).is_some_and(|call| call.ends_with("update"))
+}
+
+/// The last command of `apt-get update; ...; apt-get install vim`, whose failure ends the build.
+fn installation_after_update(image: &BuiltImage) -> Option<&String> {
+    /// Without its lists, apt still succeeds for a package that the base has. No base has these.
+    const ABSENT_PACKAGES: [&str; 9] = [
+        "docker-ce",
+        "docker.io",
+        "jq",
+        "maven",
+        "nano",
+        "netcat",
+        "python-pip",
+        "python3-pip",
+        "vim",
+    ];
+
+    let installation = image.other_lines.iter().find_map(|line| {
+        let mut commands = line.trim_end_matches(';').split(';').map(str::trim);
+        let (first, last) = (commands.next()?, commands.next_back()?);
+        let fails = is_update(first)
+            && apt_command(last).is_some()
+            && plain_words(last).any(|word| ABSENT_PACKAGES.contains(&word))
+            && !contains_any(line, &["||", "archive"]);
+        last.split('&').next().filter(|_| fails)
+    })?;
+    image.steps.iter().find(|step| *step == installation.trim())
 }
 
 /// Reports yum in any tag of `centos`. The host mirrorlist.centos.org was removed in July 2024.

@@ -1,9 +1,10 @@
-//! Finds downloads of Flink from servers that only keep the current releases.
+//! Finds downloads of Flink and Kafka from servers that only keep the current releases.
 
 use super::called_script::file_name;
 use super::container_fault::FaultKind;
 use super::downloads::download_words;
 use super::image::minor_release;
+use super::image_fault::StepFault;
 use super::plugin_jar::has_later_patch;
 use super::template::contains_any;
 use crate::config::dockerfile::BuiltImage;
@@ -30,6 +31,26 @@ pub(super) fn archived_release(image: &BuiltImage) -> Option<FaultKind> {
 
     let faults: Option<Vec<FaultKind>> = flink_downloads(image).map(fault_of_url).collect();
     faults?.into_iter().next()
+}
+
+/// Reports the download of an old Kafka, unless the Dockerfile has another source for it.
+pub(super) fn archived_kafka(image: &BuiltImage) -> Option<StepFault> {
+    /// Even 3.9.2 and 4.0.2 count as archived: see pull request 887 of apache/kafka-site.
+    const OLDEST_KEPT_KAFKA: (u32, u32) = (3, 9);
+
+    let is_archived = |url: &str| {
+        let (server, path) = url.split_once("://")?.1.split_once("/kafka/")?;
+        Some(is_mirror(server) && minor_release(path.split('/').next()?)? < OLDEST_KEPT_KAFKA)
+    };
+    let is_fallback = |step: &String| step.contains("archive.apache.org/dist/kafka");
+    let mut urls = download_words(image)
+        .filter(|word| word.contains("://") && word.contains("/kafka_"))
+        .peekable();
+
+    let fails = urls.peek().is_some()
+        && urls.all(|url| is_archived(url) == Some(true))
+        && !image.steps.iter().any(is_fallback);
+    fails.then_some(StepFault::ArchivedKafka)
 }
 
 fn fault_of_url(url: &str) -> Option<FaultKind> {

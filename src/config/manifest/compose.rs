@@ -144,6 +144,8 @@ pub struct ComposeBuild {
     pub args: Vec<(String, String)>,
     /// True if the value of an argument can come from the environment of Docker Compose.
     pub has_unknown_args: bool,
+    /// The name of the image, if this build stands in another file than the service.
+    pub outside_image: Option<String>,
 }
 
 /// At most this many services are read for one file.
@@ -155,6 +157,14 @@ const MOST_TEXT: usize = 1024 * 1024;
 
 /// The services of a compose file. Empty if the file is no compose file.
 pub fn read_services(text: &str) -> Vec<ComposeService> {
+    read_services_with_builds(text, &[])
+}
+
+/// As [`read_services`]. A service gets the one of the `outside_builds` that makes its image.
+pub fn read_services_with_builds(
+    text: &str,
+    outside_builds: &[ComposeBuild],
+) -> Vec<ComposeService> {
     let mut services: Vec<ComposeService> = Vec::new();
     let mut text_bytes = 0;
     for (_, document) in documents(text) {
@@ -165,6 +175,10 @@ pub fn read_services(text: &str) -> Vec<ComposeService> {
 
         let config_files = read_config_files(root);
         let mut containers = FlinkContainers::default();
+        containers.compose_file.outside_images = outside_builds
+            .iter()
+            .filter_map(|build| build.outside_image.clone())
+            .collect();
         containers.add_document(root);
         let first_new = services.len();
         let parts = root.get("services").into_iter().flat_map(Part::pairs);
@@ -182,7 +196,7 @@ pub fn read_services(text: &str) -> Vec<ComposeService> {
             service.root_volumes = root_volumes(&service.name, &containers);
         }
     }
-    share_builds(&mut services);
+    share_builds(&mut services, outside_builds);
     services
 }
 
@@ -200,7 +214,11 @@ fn root_volumes(service: &str, containers: &FlinkContainers) -> Vec<GivenFile> {
 
 /// Gives a service the `build` of another one with the same image. Compose builds the image once, under
 /// this name.
-fn share_builds(services: &mut [ComposeService]) {
+fn share_builds(services: &mut [ComposeService], outside_builds: &[ComposeBuild]) {
+    let outside = outside_builds.iter().filter_map(|build| {
+        let image = image_key(build.outside_image.as_ref()?);
+        Some((image.to_owned(), Some(build.clone())))
+    });
     let built = services.iter().filter(|service| service.is_built);
     let builds: HashMap<String, Option<ComposeBuild>> = built
         .filter_map(|service| {
@@ -209,6 +227,7 @@ fn share_builds(services: &mut [ComposeService]) {
                 service.build.clone(),
             ))
         })
+        .chain(outside)
         .collect();
 
     for service in services.iter_mut().filter(|service| !service.is_built) {
@@ -490,6 +509,7 @@ fn read_build(build: Part<'_>) -> Option<ComposeBuild> {
     let args = read_variables(build.get("args")).into_iter();
     let is_remote = context.contains("://") || build.get("dockerfile_inline").is_some();
     (!is_remote).then(|| ComposeBuild {
+        outside_image: None,
         context: host_text(context),
         dockerfile: text("dockerfile").unwrap_or("Dockerfile").to_owned(),
         target: text("target").map(str::to_owned),

@@ -16,6 +16,8 @@ const MOST_ITEMS: usize = 200;
 pub(super) struct ComposeFile {
     /// The images that a service builds.
     built_images: HashSet<String>,
+    /// The images that the repository builds outside of this file.
+    pub(super) outside_images: Vec<String>,
     /// The images with which a service starts Flink, each as [`image_source`] names it.
     flink_images: HashSet<String>,
     /// The services and containers whose network another service joins with `network_mode`.
@@ -105,11 +107,17 @@ impl ComposeFile {
         }
     }
 
-    /// True if the service builds its image, or another service does.
+    /// True if the service builds its image, or another service or file does.
     pub(super) fn is_built(&self, service: Part<'_>) -> bool {
         let image = service.get("image").and_then(Part::text);
         service.get("build").is_some()
-            || image.is_some_and(|image| self.built_images.contains(image_key(image)))
+            || image.is_some_and(|image| {
+                self.built_images.contains(image_key(image)) || self.is_built_outside(image)
+            })
+    }
+
+    pub(super) fn is_built_outside(&self, image: &str) -> bool {
+        self.outside_images.iter().any(|name| name == image)
     }
 
     /// False for a service with the image of Flink that only runs one of Flink's programs.

@@ -133,11 +133,17 @@ pub enum FaultKind {
     /// `FLINK_PROPERTIES`.
     ReplacedScript {
         program: String,
+        /// True if the image only unpacks Flink's archive, and so has no start script.
+        is_unpacked: bool,
         /// False if `entrypoint` of the service names the program.
         is_in_dockerfile: bool,
         /// False if the fault of an earlier service names this place, too.
         is_first: bool,
     },
+    /// A TaskManager has `JOB_MANAGER_RPC_ADDRESS`, but its image only unpacks Flink's archive.
+    UnreadAddress,
+    /// The command is `taskmanager`, but `ENTRYPOINT` in the Dockerfile is `jobmanager.sh`.
+    JobManagerAsEntrypoint,
     /// This directory of the host is mounted over Flink's `lib`, and lacks `flink-dist`.
     HiddenJars {
         directory: String,

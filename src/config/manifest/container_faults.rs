@@ -342,7 +342,8 @@ fn missing_context(container: &FlinkContainer) -> Option<ContainerFault> {
 
 /// Reports a tag that does not exist. For an image that is built, the caller checks the Dockerfile.
 fn image_fault(container: &FlinkContainer) -> Option<ContainerFault> {
-    if let Some(context) = &container.build_context {
+    let outside_image = container.is_built_outside.then_some(&container.image);
+    if let Some(context) = container.build_context.as_ref().or(outside_image) {
         let service = container.name.clone();
         let fault = ContainerFault::new(FaultKind::UncheckedBuild { service }, context.span);
         return container.is_of_flink().then_some(fault);

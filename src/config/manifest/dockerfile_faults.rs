@@ -1,9 +1,10 @@
 //! Finds the mistakes that a Dockerfile shows by itself, each with its line.
 
 use super::archived_debian::{archived_centos, archived_debian, removed_package};
-use super::archived_release::{archived_release, flink_downloads};
+use super::archived_release::{archived_kafka, archived_release, flink_downloads};
 use super::build_failure::build_failures;
 use super::called_script::file_name;
+use super::closed_server::{KEY_POOL, OLD_CENTRAL, closed_key_pool, old_central};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::container_user::ContainerUser;
 use super::downloads::download_words;
@@ -48,6 +49,9 @@ pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Option<Vec<Container
     kinds.extend(removed_base(&image.base).or_else(|| archived_debian(image)));
     kinds.extend(short_jar_version(image).filter(|_| !image.computes_variables()));
     kinds.extend(archived_centos(image).map(FaultKind::FailingStep));
+    kinds.extend(archived_kafka(image).map(FaultKind::FailingStep));
+    kinds.extend(old_central(image).map(FaultKind::FailingStep));
+    kinds.extend(closed_key_pool(image).map(FaultKind::FailingStep));
     kinds.extend(jar_without_classes(image).map(FaultKind::FailingStep));
 
     Some(
@@ -242,6 +246,9 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
         FaultKind::FailingBuild(ImageFault::ShellInCopy) => "||",
         FaultKind::FailingStep(StepFault::JarWithoutClasses(ending)) => ending,
         FaultKind::FailingStep(StepFault::PythonWithoutPip) => "ensurepip",
+        FaultKind::FailingStep(StepFault::ArchivedKafka) => "/kafka_",
+        FaultKind::FailingStep(StepFault::OldCentral) => OLD_CENTRAL,
+        FaultKind::FailingStep(StepFault::ClosedKeyPool) => KEY_POOL,
         _ => "\n",
     };
 

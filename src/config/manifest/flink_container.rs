@@ -44,6 +44,8 @@ pub(super) struct FlinkContainer {
     pub(super) image_maker: ImageMaker,
     /// True for a service whose image the compose file builds.
     pub(super) is_built: bool,
+    /// True if it is built, but not by its compose file.
+    pub(super) is_built_outside: bool,
     /// The directory from which it does so, relative to the compose file.
     pub(super) build_context: Option<PlacedText>,
     /// What replaces the start script of the image.
@@ -121,7 +123,13 @@ impl FlinkContainer {
     pub(super) fn is_of_flink(&self) -> bool {
         let context = self.build_context.as_ref().unwrap_or(&self.image);
         let mut texts = [&self.name, &self.image.text, &context.text].into_iter();
-        !self.is_built || self.process.is_some() || texts.any(|text| text.contains("flink"))
+        let mut words = self.entrypoint.iter().chain(&self.arguments);
+        !self.is_built
+            || self.process.is_some()
+            || texts.any(|text| text.contains("flink"))
+            || words.any(|word| {
+                word.text.contains("jobmanager.sh") || word.text.contains("taskmanager.sh")
+            })
     }
 
     /// A fault that only the images of the Flink project have, and those based on them.
@@ -341,6 +349,7 @@ impl FlinkContainers {
                 image,
                 image_maker,
                 is_built: false,
+                is_built_outside: false,
                 build_context: None,
                 entrypoint: words(container.get("command")),
                 arguments: words(container.get("args")),
@@ -406,6 +415,7 @@ impl FlinkContainers {
                     image_version: ImageVersion::of(&image.text),
                     image_maker,
                     is_built: false,
+                    is_built_outside: false,
                     build_context: None,
                     entrypoint: Vec::new(),
                     arguments: Vec::new(),
@@ -486,6 +496,7 @@ fn service_container(
         title: name.to_owned(),
         name: name.to_owned(),
         object: None,
+        is_built_outside: file.is_built_outside(&image.text),
         image_version: ImageVersion::of(&image.text),
         image,
         image_maker,

@@ -48,6 +48,12 @@ pub enum StepFault {
     JoinedInstruction(&'static str),
     /// yum or dnf needs the mirrors of CentOS.
     ArchivedCentos,
+    /// The Dockerfile downloads an old Kafka from a server that only has the current releases.
+    ArchivedKafka,
+    /// The Dockerfile downloads a file from `central.maven.org`.
+    OldCentral,
+    /// gpg asks only the pool of `sks-keyservers.net` for a key.
+    ClosedKeyPool,
     /// apt installs a package of Python 2 that the Ubuntu of the base does not have.
     RemovedPackage(&'static str),
     /// The Dockerfile compiles Python without pip, and then calls pip.

@@ -6,7 +6,8 @@ use super::image::is_own_tag;
 
 pub(super) fn local_image(container: &FlinkContainer) -> Option<ContainerFault> {
     let name = local_name(&container.image.text)?.to_owned();
-    (container.is_service() && !container.is_built && container.process.is_some())
+    let is_pulled = !container.is_built || container.is_built_outside;
+    (container.is_service() && is_pulled && container.process.is_some())
         .then(|| ContainerFault::new(FaultKind::UnbuiltImage { name }, container.image.span))
 }
 

@@ -16,6 +16,7 @@ mod called_script;
 mod chart_template;
 mod client_address;
 mod closed_port;
+mod closed_server;
 mod cluster_faults;
 mod collector;
 mod common_value;
@@ -117,6 +118,7 @@ mod submission;
 mod template;
 mod templated_object;
 mod unknown_instruction;
+mod unpacked_image;
 mod unpullable_image;
 mod unreached_job_manager;
 mod unread_variables;
@@ -136,7 +138,9 @@ pub use chart_template::{chart_image, has_templated_file, known_options, may_add
 pub use client_address::plain_client;
 pub use cluster_faults::rpc_generation;
 pub use common_value::{common_value, only_value};
-pub use compose::{ComposeBuild, ComposeService, ComposeVariables, read_services};
+pub use compose::{
+    ComposeBuild, ComposeService, ComposeVariables, read_services, read_services_with_builds,
+};
 pub use connector_jars::connector_for_flink_1;
 pub use container_directories::{DIRECTORY_OPTIONS, path_of_file_uri};
 pub use container_fault::{
@@ -181,7 +185,7 @@ pub use python_fault::{CallMistake, EventTimeFault, FailingImport, PythonFault, 
 pub use python_version::unsupported_python;
 pub use related::{ObjectIndex, RelatedObjects};
 pub use rendered_pods::add_rendered_pods;
-pub use search::{find, find_in_values};
+pub use search::{find, find_in_values, find_with_builds};
 pub use service_command::OWNER_PROGRAMS;
 pub use service_link::add_callers;
 pub use snippet::is_snippet;
@@ -189,6 +193,7 @@ pub use sql_fault::SqlFault;
 pub use started::{AbsentFile, OldOperator, OwnImage, StartedProcesses};
 pub use submission::{JarJob, JobClient, SubmitCommand, runs_python_behind_exec};
 pub use templated_object::{add_templated_objects, has_templated_object};
+pub use unpacked_image::is_unpacked_flink;
 pub use unread_variables::names_of_size;
 pub use unwritable_directory::{
     HA_DIRECTORY, LOCAL_DIRECTORIES, first_local_directory, ha_path, is_host_directory,

@@ -76,7 +76,7 @@ impl RelatedObjects {
             };
         }
 
-        let mut manifest = search_documents(text);
+        let mut manifest = search_documents(text, &[]);
         let network = std::mem::take(&mut manifest.network);
         let unconfigured = std::mem::take(&mut manifest.unconfigured);
         let workloads = unconfigured.into_iter().filter_map(Workload::of);

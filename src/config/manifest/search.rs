@@ -49,6 +49,11 @@ fn has_pod_with_flink(text: &str) -> bool {
 
 /// Every configuration in a file that is not a configuration itself.
 pub fn find(text: &str) -> Manifest {
+    find_with_builds(text, &[])
+}
+
+/// As [`find`], for a compose file whose `outside_images` another file builds.
+pub fn find_with_builds(text: &str, outside_images: &[String]) -> Manifest {
     let mut manifest = Manifest::default();
     if !contains_any(text, &NAMES)
         && !contains_any(text, &FURTHER_WORDS)
@@ -63,7 +68,7 @@ pub fn find(text: &str) -> Manifest {
         return manifest;
     }
 
-    manifest = search_documents(text);
+    manifest = search_documents(text, outside_images);
     // A template engine can add what is missing. `#@` begins an instruction for ytt.
     if template_reason(text).is_some() || text.contains("#@") {
         manifest.containers.workload_faults.clear();
@@ -83,8 +88,10 @@ pub fn find(text: &str) -> Manifest {
 }
 
 /// Searches each document of a file. The processes do not have their configurations yet.
-pub(super) fn search_documents(text: &str) -> Manifest {
+pub(super) fn search_documents(text: &str, outside_images: &[String]) -> Manifest {
     let mut manifest = Manifest::default();
+    manifest.containers.compose_file.outside_images = outside_images.to_vec();
+
     let mut images = CommonVersion::default();
     let mut lines = LineCounter::new(text);
     for (span, document) in documents(text) {

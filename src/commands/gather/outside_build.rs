@@ -1,0 +1,100 @@
+//! Finds the Dockerfile of a service that has only `image`, because the repository builds the image
+//! outside of the compose file: with `docker build -t NAME`, for example.
+
+use super::cache::Cache;
+use super::files_around::{is_script, is_yaml};
+use super::image_source::ProjectImages;
+use super::plain_path::path_from;
+use super::project_files::{ProjectFiles, root_above};
+use crate::config::manifest::{
+    ComposeBuild, ComposeService, local_name, read_services, read_services_with_builds,
+};
+use crate::io::Bounds;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+/// Of one compose file, at most this many images are looked up.
+const MOST_IMAGES: usize = 10;
+
+/// The services of a compose file, as if each that the repository builds had a `build`.
+pub(super) fn services_with_builds(
+    path: &Path,
+    text: &str,
+    bounds: &Bounds,
+) -> Vec<ComposeService> {
+    let services = read_services(text);
+    let builds = outside_builds(path, &services, bounds).unwrap_or_default();
+
+    if builds.is_empty() {
+        services
+    } else {
+        read_services_with_builds(text, &builds)
+    }
+}
+
+fn outside_builds(
+    path: &Path,
+    services: &[ComposeService],
+    bounds: &Bounds,
+) -> Option<Vec<ComposeBuild>> {
+    static KNOWN: Cache<PathBuf, Option<ProjectImages>> = Cache::new();
+
+    let names: BTreeSet<&str> = services.iter().filter_map(own_image).collect();
+    if names.is_empty() {
+        return None;
+    }
+
+    let directory = path.parent()?;
+    let root = root_above(directory, bounds)?;
+    let images = KNOWN.get(root.to_owned(), || read_images(root));
+    let images = Option::as_ref(&images)?;
+
+    let builds = names.iter().take(MOST_IMAGES).filter_map(|name| {
+        let is_only_local = names.len() == 1 && local_name(name).is_some();
+        let source = images.source_with_name(path, name).or_else(|| {
+            images
+                .unbuilt_source_beside(path, name)
+                .filter(|_| is_only_local)
+        })?;
+        let context = source.context.filter(|context| context.starts_with(root))?;
+
+        Some(ComposeBuild {
+            context: path_from(directory, &context)?,
+            dockerfile: path_from(&context, &source.dockerfile)?,
+            target: images.stage_of(&source.dockerfile, name),
+            args: Vec::new(),
+            has_unknown_args: false,
+            outside_image: Some((*name).to_owned()),
+        })
+    });
+    Some(builds.collect())
+}
+
+/// The image of a service that can have Flink, unless Compose builds it or Flink publishes it.
+fn own_image(service: &ComposeService) -> Option<&str> {
+    let image = service.image.as_deref()?;
+    let mut command = service.variables.command.iter();
+    let may_have_flink = image.contains("flink")
+        || service.role.is_some()
+        || service.variables.has_properties
+        || command.any(|word| word == "jobmanager" || word == "taskmanager");
+
+    let is_own = !service.is_built && !service.has_official_image && !image.contains('$');
+    (may_have_flink && is_own).then_some(image)
+}
+
+/// `None` if the repository is too large.
+fn read_images(root: &Path) -> Option<ProjectImages> {
+    let mut files = ProjectFiles::below(root)
+        .texts(|path| is_script(path) || is_yaml(path) || is_batch_file(path))?;
+
+    for (_, text) in files.iter_mut().filter(|(path, _)| is_batch_file(path)) {
+        *text = text.replace('\\', "/");
+    }
+    Some(ProjectImages::read(root, &files))
+}
+
+fn is_batch_file(path: &Path) -> bool {
+    path.extension()
+        .is_some_and(|ending| ending == "bat" || ending == "cmd")
+}

@@ -1,0 +1,41 @@
+//! Finds steps of a Dockerfile that call a server which no longer exists.
+
+use super::called_script::file_name;
+use super::downloads::download_words;
+use super::image_fault::StepFault;
+use crate::config::dockerfile::BuiltImage;
+
+/// Has had no DNS record since 2020: see pull request 90189 of NixOS/nixpkgs.
+pub(super) const OLD_CENTRAL: &str = "central.maven.org";
+
+/// Has had no DNS record since June 2021: see issue 1500 of nodejs/docker-node.
+pub(super) const KEY_POOL: &str = "pool.sks-keyservers.net";
+
+/// Reports a download from the old name of Maven Central, unless the file has another source.
+pub(super) fn old_central(image: &BuiltImage) -> Option<StepFault> {
+    let (closed, others): (Vec<&str>, Vec<_>) = download_words(image)
+        .filter(|word| word.contains("://"))
+        .partition(|url| url.split('/').nth(2) == Some(OLD_CENTRAL));
+
+    let has_fallback = |url: &&str| {
+        others
+            .iter()
+            .any(|other| file_name(other) == file_name(url))
+    };
+    (!closed.iter().all(has_fallback)).then_some(StepFault::OldCentral)
+}
+
+/// Reports gpg or apt-key, if each call that names a key server names the closed pool.
+pub(super) fn closed_key_pool(image: &BuiltImage) -> Option<StepFault> {
+    let mut calls = image
+        .steps
+        .iter()
+        .filter(|step| step.contains("--keyserver"));
+    let first = calls.clone().next()?;
+    let has_fallback = |line: &String| line.contains("--keyserver") && line.contains("||");
+
+    let fails = (first.starts_with("gpg ") || first.starts_with("apt-key "))
+        && calls.all(|call| call.contains(KEY_POOL))
+        && !image.other_lines.iter().any(has_fallback);
+    fails.then_some(StepFault::ClosedKeyPool)
+}
