@@ -17,12 +17,10 @@ Compose files, and the repository around them:
 - A service mounts a jar into `/opt/flink/lib`, and the Git repository does not have it. The rule is silent if `.gitignore`
   hides the jar, or if a script, a build or a page can download jars.
 - A service gets a `.sql` file or a job for PyFlink, from a volume or its Dockerfile, or a command submits it. That file needs a
-  jar that no file of the repository names:
-  a connector (Kafka, JDBC, Elasticsearch, CDC, Iceberg, Paimon), a format (Avro, ORC, Parquet), the driver of
-  MySQL or PostgreSQL, Hadoop for Iceberg, ORC or Parquet, or a plugin for a table on S3.
-  The rule is silent if the containers can get a directory of jars, or a jar whose contents fctl does not know. A directory
-  below `lib` that nothing creates counts as empty. A file that another service gets, too, only counts if Flink alone gets it by
-  its name.
+  jar that no file of the repository names: a connector (Kafka, JDBC, Elasticsearch, CDC, Iceberg, Paimon), a format (Avro, ORC,
+  Parquet), the driver of MySQL or PostgreSQL, Hadoop for Iceberg, ORC or Parquet, or a plugin for a table on S3. The rule is
+  silent if the containers can get a directory of jars, or a jar whose contents fctl does not know. A directory below `lib` that
+  nothing creates counts as empty. A file that another service gets, too, only counts if Flink alone gets it by its name.
 - A Dockerfile puts `flink-connector-kafka` into `lib`, and nothing adds `kafka-clients` there. A copy in the jar of the job
   does not help, because Flink loads the connector from `lib`.
 - A Dockerfile puts a connector into `plugins` instead of `lib`, and no build or command gives it to the jobs.

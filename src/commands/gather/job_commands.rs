@@ -151,9 +151,16 @@ impl JobCommands {
     }
 }
 
+/// True if a line starts Python directly. `--python` is a flag of `flink run`.
+pub(super) fn starts_python(line: &str) -> bool {
+    contains_any(
+        &line.replace("--python", ""),
+        &["python ", "python3 ", "uv run "],
+    )
+}
+
 fn starts_python_on_host(line: &str) -> bool {
-    contains_any(line, &["python ", "python3 ", "uv run "])
-        && !contains_any(line, &[" exec ", "--python", "/opt/"])
+    starts_python(line) && !contains_any(line, &[" exec ", "--python", "/opt/"])
 }
 
 fn starting_lines(script: &str) -> Vec<String> {

@@ -3,6 +3,7 @@
 
 use super::containers::{DescribedContainer, normalized, read_text, services_of};
 use super::files_around::{any_file_around, has_extension, is_script};
+use super::job_commands::starts_python;
 use super::project_files::ProjectFiles;
 use super::repository_lines::may_have_line;
 use super::started_command::{StartedCommand, project_file};
@@ -109,18 +110,23 @@ fn shows_other_way(line: &str, job: &Path) -> bool {
         .ancestors()
         .take(2)
         .filter_map(|level| level.file_stem()?.to_str());
-    let starts_job = names.any(|name| line.contains(name))
-        && contains_any(
-            &line.to_lowercase().replace("--python", ""),
-            &[
-                "python ", "python)", "python3", "python}", "uv run", "-t ", "--target",
-            ],
-        );
+    let starts_job =
+        names.any(|name| line.contains(name)) && may_bypass_cluster(&line.to_lowercase());
 
     let installs_python =
         line.contains("apt") && line.contains("python") && !line.starts_with("RUN ");
     let changes_container = line.contains("exec") && line.contains("install");
     starts_job || installs_python || changes_container || contains_any(line, &INDEPENDENT_TEXTS)
+}
+
+/// True if a command, in lower case, can start Python directly or choose another target.
+fn may_bypass_cluster(command: &str) -> bool {
+    /// As in `$(PYTHON)`, `${PYTHON}` and `python3.11`.
+    const OTHER_SPELLINGS: [&str; 3] = ["python)", "python}", "python3"];
+
+    starts_python(command)
+        || contains_any(command, &OTHER_SPELLINGS)
+        || contains_any(command, &["-t ", "--target"])
 }
 
 /// The first such file. A mount of the whole project does not show what a container runs.

@@ -59,48 +59,73 @@ pub(super) fn misnamed_job(
     script: &Path,
     job: &SubmitCommand,
 ) -> Option<FaultKind> {
-    let written = job
-        .job_file()
-        .or_else(|| job.jar_job()?.jar)
-        .filter(|_| job.client == JobClient::Run)?;
-    let path = absolute_path(container, script, written)?;
-    let name = file_name(&path);
-    let is_literal = path
-        .chars()
-        .all(|c| c.is_alphanumeric() || "/-._".contains(c));
-    if !is_literal
-        || contains_any(&path, &["..", "//", "/./"])
-        || contains_any(&path, &OWN_DIRECTORIES)
-        || may_be_exercise(script, name)
-    {
+    let path = submitted_path(container, script, job)?;
+
+    let is_absent = if container.place_of(&path).is_some() {
+        absent_mounted_file(container, &path)
+            .is_some_and(|on_host| is_built_under_other_name(file, &on_host))
+    } else {
+        is_absent_from_image(file, container, image, &path)
+    };
+    if !is_absent || may_arrive_later(file, container, file_name(&path)) {
         return None;
     }
 
-    let is_absent = if let Some(source) = container.place_of(&path) {
-        let is_of_project = volume_at(&container.volumes, &path)
-            .is_some_and(|volume| volume.source.starts_with('.'));
-        let on_host = normalized(&container.path.with_file_name(source));
-        let directory = on_host.parent()?;
-        let is_other_output = || {
-            directory.ends_with("target")
-                && directory.with_file_name("pom.xml").exists()
-                && maven_names_differ(file, file_name(&on_host.to_string_lossy()))
-        };
-        is_of_project
-            && !on_host.exists()
-            && (is_other_output() || renamed_jar(file, &on_host).is_some())
-    } else {
-        gets_files_beside(container, &path)
-            && image.map_or(container.has_official_image, |built| {
-                find_in_image(file, container, built, &path) == Some(Presence::Absent)
-            })
-    };
-
-    let script_name = script.file_name()?.to_string_lossy().into_owned();
-    (is_absent && !may_arrive_later(file, container, name)).then_some(FaultKind::MissingJobFile {
-        script: script_name,
+    Some(FaultKind::MissingJobFile {
+        script: script.file_name()?.to_string_lossy().into_owned(),
         source: path,
     })
+}
+
+/// The file that `flink run` opens in the container. `None` if the path is not certain, or if the
+/// project need not provide the file.
+fn submitted_path(
+    container: &DescribedContainer,
+    script: &Path,
+    job: &SubmitCommand,
+) -> Option<String> {
+    if job.client != JobClient::Run {
+        return None;
+    }
+
+    let written = job.job_file().or_else(|| job.jar_job()?.jar)?;
+    let path = absolute_path(container, script, written)?;
+
+    let is_literal = path
+        .chars()
+        .all(|c| c.is_alphanumeric() || "/-._".contains(c))
+        && !contains_any(&path, &["..", "//", "/./"]);
+    let is_of_project =
+        !contains_any(&path, &OWN_DIRECTORIES) && !may_be_exercise(script, file_name(&path));
+    (is_literal && is_of_project).then_some(path)
+}
+
+/// Where the host would have a file of the container, if a mount of the project lacks that file.
+fn absent_mounted_file(container: &DescribedContainer, path: &str) -> Option<PathBuf> {
+    let is_of_project = volume_at(&container.volumes, path)?.source.starts_with('.');
+    let on_host = normalized(&container.path.with_file_name(container.place_of(path)?));
+    (is_of_project && !on_host.exists()).then_some(on_host)
+}
+
+fn is_built_under_other_name(file: &ConfigFile, missing: &Path) -> bool {
+    let is_output_of_maven = missing.parent().is_some_and(|directory| {
+        directory.ends_with("target") && directory.with_file_name("pom.xml").exists()
+    });
+
+    is_output_of_maven && maven_names_differ(file, file_name(&missing.to_string_lossy()))
+        || renamed_jar(file, missing).is_some()
+}
+
+fn is_absent_from_image(
+    file: &ConfigFile,
+    container: &DescribedContainer,
+    image: Option<BuiltImage>,
+    path: &str,
+) -> bool {
+    gets_files_beside(container, path)
+        && image.map_or(container.has_official_image, |built| {
+            find_in_image(file, container, built, path) == Some(Presence::Absent)
+        })
 }
 
 /// `jobs/orders-1.0.jar` for a missing `jobs/shop-1.0.jar`, if the repository has and builds the
