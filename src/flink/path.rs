@@ -395,6 +395,14 @@ fn remove_dots(path: &str) -> String {
     format!("{first_slash}{}{last_slash}", parts.join("/"))
 }
 
+/// `namenode:9000` for `hdfs:///namenode:9000/flink`. HDFS allows no colon in the name of a
+/// directory (`DFSUtilClient.isValidName`).
+pub fn host_in_hdfs_path(uri: &str) -> Option<&str> {
+    let first = uri.trim().strip_prefix("hdfs:///")?.split('/').next()?;
+    let (_, port) = first.split_once(':')?;
+    port.parse::<u16>().is_ok().then_some(first)
+}
+
 #[cfg(test)]
 mod tests {
     use super::{StorageError, cluster_storage_path};

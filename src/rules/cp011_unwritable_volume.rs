@@ -2,7 +2,8 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{
-    Disk, FaultKind, HA_DIRECTORY, JobFault, LOCAL_DIRECTORIES, is_host_directory, path_of_file_uri,
+    Disk, FaultKind, HA_DIRECTORY, JobFault, LOCAL_DIRECTORIES, is_local_or_temporary,
+    path_of_file_uri,
 };
 use crate::flink::{Version, options};
 use crate::report::Severity;
@@ -21,7 +22,7 @@ starts Flink with images of the Flink project. The options can be in the compose
 reports a directory
 
 - on a named volume, if the image has no directory at the place of the volume,
-- in a directory beside the compose file that does not exist.
+- in a directory beside the compose file, or below `/tmp` of the host, that does not exist.
 
 The code of a job can name the directory for checkpoints, too, also with a constant of the same file. The rule then also reports
 a missing directory below a mount of `./`, because the checkout belongs to the user who cloned it.
@@ -145,10 +146,13 @@ fn report_checkout(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
 /// "create it first, ...: `mkdir -p ./state && sudo chown 9999:9999 ./state`"
 fn creation_text(directory: &str) -> String {
+    let place = if directory.starts_with('/') {
+        "on the host"
+    } else {
+        "in the directory of the compose file"
+    };
     let directory = quoted(directory);
-    format!(
-        "create it first, in the directory of the compose file: `mkdir -p {directory} && sudo chown 9999:9999 {directory}`"
-    )
+    format!("create it first, {place}: `mkdir -p {directory} && sudo chown 9999:9999 {directory}`")
 }
 
 fn report_output_directory(subject: &Subject<'_>, findings: &mut Findings<'_>) {
@@ -218,7 +222,7 @@ fn report_start_directories<'a>(
 }
 
 fn message_and_help(volume: &str, mount_path: &str, effect: &str) -> (String, String) {
-    if is_host_directory(volume) {
+    if is_local_or_temporary(volume) {
         (
             format!(
                 "on Linux, Docker creates the missing directory {volume} for root, and Flink runs as the user flink: {effect}"

@@ -15,6 +15,9 @@ The jars that a Dockerfile downloads into an image of the Flink project, and tho
 `lib` one by one. The rule compares the version in the name of the jar with that of the image. `flink` without a tag and
 `flink:latest` are Flink 2.
 
+If a compose file starts Flink 2 without such jars, the rule checks those that a script puts into the JobManager's `lib` with
+`docker exec` or `docker cp`. It also checks the jars of a job for these containers with `add_jars`, `pipeline.jars` or `ADD JAR`.
+
 It knows the connectors for Kafka, JDBC and Elasticsearch 7, and those of Flink CDC for MySQL and PostgreSQL. Flink CDC up
 to 3.5 is built for Flink 1.
 

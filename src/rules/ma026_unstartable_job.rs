@@ -32,7 +32,11 @@ a page beside the file submits with `docker exec`:
   `flink run` needs `-py` in front of a file with Python.
 - With `standalone-job`, the TaskManagers need the jars in `usrlib`, too. The JobManager does not send them.
 - A jar in `add_jars` or `pipeline.jars` of a job for PyFlink must exist. The rule reports it if the Dockerfile downloads that
-  library into `lib` under another path, and a container gets the job.
+  library into `lib` under another path, and a container gets the job. It also reports a jar that a mounted directory below
+  `/opt/flink` lacks, if nothing in the repository downloads jars.
+- A mount must not hide the jar that a stage of the Dockerfile builds, unless a script or a page builds it on the host, too.
+- The image must have common packages that the job imports, such as `python-dotenv`, `kafka-python` or `psycopg2`. The rule is
+  silent if pip installs a file of requirements, or a package whose dependencies fctl does not know.
 
 A FlinkDeployment with an image of the Flink project has only Flink's own jars. The rule reports another `local://` jar if no
 volume is mounted there, and a job for PyFlink if the pod has no volume. If the project builds the image, its Dockerfile
@@ -139,7 +143,36 @@ fn message_and_help(fault: &FaultKind) -> Option<(String, String)> {
             format!("the repository lacks {}: the container gets no file there", missing_files_text(source, *others)),
             "correct the path, add the file, or delete the volume".to_owned(),
         ),
-        _ => return jar_message_and_help(fault),
+        _ => return jar_message_and_help(fault).or_else(|| missing_part_message_and_help(fault)),
+    })
+}
+
+/// The faults of jobs whose client lacks a package or a jar.
+fn missing_part_message_and_help(fault: &FaultKind) -> Option<(String, String)> {
+    Some(match fault {
+        FaultKind::Job(JobFault::MissingPackages { job_file, packages }) => (
+            format!(
+                "{job_file} needs {}, which this image does not have: the job never starts",
+                packages.join(" and ")
+            ),
+            format!(
+                "in the Dockerfile, add `{}` to `pip install`",
+                packages.join(" ")
+            ),
+        ),
+        FaultKind::Job(JobFault::MissingAddedJar { job_file, source }) => (
+            format!(
+                "{job_file} adds the mounted jar {source}, which does not exist: the job cannot be submitted"
+            ),
+            "correct the name in the job, or add the jar to the repository".to_owned(),
+        ),
+        FaultKind::Job(JobFault::HiddenJar { path, volume }) => (
+            format!(
+                "the mount of {volume} hides {path} of the image, and the host has no such jar: the job never starts"
+            ),
+            "delete this volume, or mount it at another path".to_owned(),
+        ),
+        _ => return None,
     })
 }
 

@@ -2,9 +2,10 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::hadoop_xml::HadoopConf;
+use crate::config::manifest::{FaultKind, JobFault};
 use crate::config::masters::is_loopback;
 use crate::flink::options::recovery_directories;
-use crate::flink::path::Path;
+use crate::flink::path::{Path, host_in_hdfs_path};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -19,6 +20,7 @@ reads on this machine. The name must be a nameservice there, or the host of a Na
 with a dot or a port, and if that file has no nameservice.
 
 With or without that file, the rule reports `hdfs:///namenode:9000/flink`, in which a third slash makes the host a directory.
+Such a path for checkpoints also counts in the code of a job that a command submits to the cluster of a compose file.
 
 ## Why it matters
 Hadoop takes an unknown name for a host. This ends in an UnknownHostException, and the JobManager does not start.
@@ -37,8 +39,11 @@ All.",
     check: Check::Config(check),
 };
 
+const REMOVE_SLASH: &str = "remove one of the three slashes";
+
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     report_host_in_path(subject, findings);
+    report_jobs(subject, findings);
 
     let Some(site) = &subject.target.neighbours.hdfs else {
         return;
@@ -77,23 +82,33 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 }
 
-/// HDFS allows no colon in a name (`DFSUtilClient.isValidName`).
+fn report_jobs(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        if let FaultKind::Job(JobFault::UnusableHdfs {
+            job_file,
+            has_host_in_path: true,
+            ..
+        }) = &fault.kind
+        {
+            let message = format!(
+                "{job_file} has `hdfs:///` in front of the NameNode: HDFS refuses this path for checkpoints"
+            );
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .help(REMOVE_SLASH);
+        }
+    }
+}
+
 fn report_host_in_path(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for entry in recovery_directories(subject.config, subject.version()) {
-        let text = entry.text();
-        let Some(path) = text.trim().strip_prefix("hdfs:///") else {
-            continue;
-        };
-
-        let first = path.split('/').next().unwrap_or(path);
-        let port = first.split_once(':').map(|(_, port)| port.parse::<u16>());
-        if port.is_some_and(|port| port.is_ok()) {
+        if let Some(first) = host_in_hdfs_path(&entry.text()) {
             let message = format!(
                 "after three slashes, `{first}` is a directory and not the NameNode: HDFS refuses this path"
             );
             findings
                 .value(Severity::Warning, entry, message)
-                .help("remove one of the three slashes");
+                .help(REMOVE_SLASH);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
-use crate::config::manifest::{HADOOP_CLASSPATH, MISPLACED_PLUGIN};
+use crate::config::manifest::{FaultKind, HADOOP_CLASSPATH, JobFault, MISPLACED_PLUGIN};
 use crate::flink::options::recovery_directories;
 use crate::flink::path::Path;
 use crate::flink::target::Completeness;
@@ -24,7 +24,8 @@ no unknown jar. Each plugin needs a directory of its own below `plugins`. The on
 Hadoop's jars in `lib` do not replace a plugin, unless `fs.allowed-fallback-filesystems` names the scheme.
 
 HDFS needs Hadoop's jars. The images have none, so the variable `HADOOP_CLASSPATH` must name some. In a Flink home, the rule
-is silent about HDFS, because that variable can be set where the process is started.
+is silent about HDFS, because that variable can be set where the process is started. A fixed `hdfs://` path for checkpoints also
+counts in the code of a job that a command submits to the cluster of a compose file.
 
 ## Why it matters
 `Could not find a file system implementation for scheme 's3'`: the JobManager does not start, or each job with
@@ -67,6 +68,8 @@ pub const PLUGINS: [(&str, &[&str]); 9] = [
 /// The schemes for which Flink needs Hadoop's own client.
 const HADOOP_SCHEMES: [&str; 3] = ["hdfs", "viewfs", "webhdfs"];
 
+const HADOOP_HELP: &str = "use storage for which Flink has a plugin, such as s3://, or build an image with Hadoop's jars and set HADOOP_CLASSPATH to their paths";
+
 /// True if this Flink version has a plugin for the scheme. Google's and the newer Azure schemes
 /// have one from 1.15 on.
 pub fn has_plugin(scheme: &str, version: Version) -> bool {
@@ -74,6 +77,8 @@ pub fn has_plugin(scheme: &str, version: Version) -> bool {
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    report_jobs(subject, findings);
+
     let in_flink_home = subject.target.neighbours.jars.as_ref();
     let Some(jars) = in_flink_home.or_else(|| container_plugins(subject)) else {
         return;
@@ -140,11 +145,29 @@ fn severity(subject: &Subject<'_>) -> Severity {
     }
 }
 
+fn report_jobs(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        if let FaultKind::Job(JobFault::UnusableHdfs {
+            job_file,
+            lacks_hadoop: true,
+            ..
+        }) = &fault.kind
+        {
+            let message = format!(
+                "{job_file} writes checkpoints to HDFS, and the image of Flink has no Hadoop: the job fails"
+            );
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .help(HADOOP_HELP);
+        }
+    }
+}
+
 fn report_absent_hadoop(findings: &mut Findings<'_>, entry: &Entry, scheme: &str) {
     let message = format!("the image of Flink has no Hadoop: Flink cannot open {scheme}://");
-    findings.value(Severity::Warning, entry, message).help(
-        "use storage for which Flink has a plugin, such as s3://, or build an image with Hadoop's jars and set HADOOP_CLASSPATH to their paths",
-    );
+    findings
+        .value(Severity::Warning, entry, message)
+        .help(HADOOP_HELP);
 }
 
 /// The jars of plugins that the containers enable. `None` if the file does not show it, or if only

@@ -46,7 +46,7 @@ A ConfigMap that a TaskManager mounts must have the address itself: the start sc
 A service that runs `flink run`, `sql-client.sh` or `sql-gateway.sh` needs an address, too. It gets a warning if it has no
 configuration file, no `rest.address` and no argument such as `-m`. `jobmanager.rpc.address` is enough only up to Flink 1.14:
 later images have their own `rest.address`. The finding is an info if a job of the repository can name its cluster itself.
-The command can also be in the Dockerfile, or in a script of the project that uses no variables.
+The command can also be in the Dockerfile, or in a script of the project that uses variables only for the class of the job.
 
 `flink run -m HOST:6123` in a manifest or compose file is a warning, too: that port is not the one of the REST API.
 

@@ -62,6 +62,7 @@ mod image_defaults;
 mod images_and_connectors;
 mod job_code;
 mod job_jars;
+mod job_needs;
 mod job_slots;
 mod jobs_and_images;
 mod kafka_addresses;

@@ -226,9 +226,7 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
                 command_file: Some(command_file),
             };
         }
-        FaultKind::PendingJobCheck(check) => {
-            fault.kind = FaultKind::Job(find_job_fault(file, *check)?);
-        }
+        FaultKind::PendingJobCheck(check) => fault.kind = find_job_fault(file, *check)?,
         FaultKind::UncheckedProgram { service } => {
             fault.kind =
                 unstartable_script(file, service).or_else(|| own_start_fault(file, service))?;

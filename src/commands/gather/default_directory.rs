@@ -4,7 +4,8 @@ use super::containers::read_text;
 use super::files_around::{can_configure_job, has_extension, is_script};
 use super::job_code::without_block_comments;
 use super::project_files::ProjectFiles;
-use crate::config::manifest::{contains_any, path_of_file_uri};
+use crate::config::manifest::{contains_any, only_value, path_of_file_uri};
+use crate::flink::job_source::without_comments;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -84,4 +85,27 @@ fn checkpoint_uris(text: &str) -> Vec<&str> {
         .filter(|word| word.contains("://") && !word.starts_with("http"))
         .map(|uri| uri.trim_end_matches('/'))
         .collect()
+}
+
+/// The local directory in a variable such as `CHECKPOINT_DIR`, if the job reads that variable and
+/// the compose file gives it only this fixed value.
+pub(super) fn directory_of_variable(compose_text: &str, job_text: &str) -> Option<String> {
+    const QUOTES: [char; 2] = ['"', '\''];
+
+    let code = without_comments(&without_block_comments(job_text));
+    let read_names: BTreeSet<&str> = code
+        .split(QUOTES)
+        .filter(|name| {
+            name.contains("CHECKPOINT") && contains_any(name, &["DIR", "PATH", "STORAGE", "URI"])
+        })
+        .collect();
+
+    let settings = without_comments(compose_text);
+    let values = settings.lines().filter_map(|line| {
+        let (name, value) = line.trim_start_matches(['-', ' ']).split_once(['=', ':'])?;
+        read_names
+            .contains(name.trim_matches(QUOTES))
+            .then(|| value.trim().trim_matches(QUOTES))
+    });
+    path_of_file_uri(only_value(values)?).filter(|path| !path.contains('$'))
 }

@@ -1,12 +1,13 @@
 //! Compares the jobs of a repository with the cluster of its compose file.
 
+use super::added_connector::added_old_connector;
 use super::cache::Cache;
 use super::containers::{DescribedContainer, read_text, services_of};
 use super::files_around::{can_configure_job, has_extension};
 use super::given_paths::given_sources;
 use super::jar_paths::wrong_jar_path;
 use super::job_code::{JobCode, without_block_comments};
-use super::job_directory::project_of;
+use super::job_directory::{project_of, unusable_hdfs_directory};
 use super::job_jar::cluster_java_fault;
 use super::kafka_address::unreached_kafka;
 use super::kafka_client::failing_kafka_client;
@@ -14,13 +15,13 @@ use super::missing_jars::missing_user_jars;
 use super::needed_slots::too_few_slots;
 use super::output_directory::unwritable_output;
 use super::project_files::{ProjectFiles, repository_root};
-use crate::config::manifest::{DerivedImage, JobCheck, JobFault, contains_any};
+use crate::config::manifest::{DerivedImage, FaultKind, JobCheck, JobFault, contains_any};
 use crate::flink::job_source::{streams_into_files, without_comments};
 use crate::io::ConfigFile;
 use std::path::{Path, PathBuf};
 
 /// The first job that fails a check. `file` is the compose file.
-pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<JobFault> {
+pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<FaultKind> {
     let path = file.bounds.real_path(file.file.as_deref()?)?;
     let all = services_of(&path, &file.bounds);
     let of_flink = all
@@ -39,14 +40,16 @@ pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<JobFa
         JobCheck::Output => unfinished_files(jobs, &services, &root),
         JobCheck::OutputDirectory => unwritable_output(jobs, &services, &file.bounds),
         // Further volumes do not matter for this check.
-        JobCheck::Java => return cluster_java_fault(file, &services),
+        JobCheck::Java => return cluster_java_fault(file, &services).map(FaultKind::Job),
+        JobCheck::Connectors => return added_old_connector(jobs, &services, &root, &file.bounds),
+        JobCheck::Hdfs => unusable_hdfs_directory(&services, &code, &file.bounds),
         JobCheck::Kafka => unreached_kafka(jobs, &services, &root, &file.bounds),
         JobCheck::KafkaClient => failing_kafka_client(jobs, &path, &root),
         JobCheck::Jars => missing_user_jars(&services)
             .or_else(|| wrong_jar_path(jobs, &services, &root, &file.bounds)),
         JobCheck::Slots => too_few_slots(jobs, &services, &root, &file.bounds),
     };
-    fault.filter(|_| {
+    fault.map(FaultKind::Job).filter(|_| {
         !services
             .iter()
             .any(|service| service.may_have_other_volumes(&file.bounds))

@@ -9,7 +9,7 @@ use super::job_version::built_version;
 use super::maven_modules::is_outside_modules;
 use super::project_files::{ProjectFiles, SelectedFiles, repository_root};
 use crate::config::dockerfile;
-use crate::config::manifest::{contains_any, file_name, path_of_file_uri};
+use crate::config::manifest::{contains_any, file_name, only_value, path_of_file_uri};
 use crate::flink::job_source::{is_stream_job, without_comments};
 use crate::flink::removed_classes::{OldApi, first_connector_use, first_library_use, first_use};
 use crate::flink::version::NamedVersion;
@@ -472,7 +472,21 @@ fn lines_with<'a>(text: &'a str, calls: &'a [&str]) -> impl Iterator<Item = &'a 
 /// `/data` for a line that ends with `"file:///data");`. `None` if the job can choose another directory,
 /// and for one on a developer's machine.
 fn fixed_directory(line: &str) -> Option<String> {
-    let (before, uri) = line.split_at(line.find("file:/")?);
+    let path = path_of_file_uri(fixed_uri(line, "file:/")?)?;
+    (!contains_any(&path, &["{", ":", "/Users/", "/home/"])).then_some(path)
+}
+
+/// The address on HDFS, if a job names no other place for its checkpoints.
+pub(super) fn hdfs_directory(job_text: &str) -> Option<String> {
+    let text = without_block_comments(job_text);
+    let uris = lines_with(&text, &SETS_STORAGE).map(|line| fixed_uri(line, "hdfs:/"));
+    let uri = only_value(uris)??;
+    (!runs_in_editor(&text)).then(|| uri.to_owned())
+}
+
+/// The text that begins with `scheme`, if it is the whole argument of a call in [`SETS_STORAGE`].
+fn fixed_uri<'a>(line: &'a str, scheme: &str) -> Option<&'a str> {
+    let (before, uri) = line.split_at(line.find(scheme)?);
     let (uri, after) = uri.split_once(['"', '\''])?;
     let calls = SETS_STORAGE
         .iter()
@@ -488,8 +502,7 @@ fn fixed_directory(line: &str) -> Option<String> {
         && !has_default(before)
         && !after.contains(['+', '%', '.', '?'])
         && !after.contains(" if ");
-    let is_in_container = |path: &String| !contains_any(path, &["{", ":", "/Users/", "/home/"]);
-    path_of_file_uri(uri).filter(|path| is_argument && is_in_container(path))
+    is_argument.then_some(uri)
 }
 
 /// The directory of a job that passes a constant of the same file: `setCheckpointStorage(PATH)`.

@@ -1,16 +1,18 @@
 //! Compares the directory for checkpoints in the code of a job with the volumes of a compose file.
 
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::default_directory::only_checkpoint_directory;
+use super::default_directory::{directory_of_variable, only_checkpoint_directory};
 use super::directory_names::is_compose_directory;
 use super::files_around::{is_created_by_docker, is_yaml};
 use super::given_paths::{given_paths, is_given};
-use super::job_code::{JobCode, constant_directory, runs_in_editor};
+use super::job_code::{JobCode, constant_directory, hdfs_directory, runs_in_editor};
+use super::job_placement::JobPlacement;
 use super::project_files::ProjectFiles;
 use super::readers::find_service;
 use super::service_directories::{directory_for_root, volume_at};
-use crate::config::manifest::{FaultKind, contains_any};
+use crate::config::manifest::{FaultKind, HADOOP_CLASSPATH, JobFault, contains_any};
 use crate::flink::options;
+use crate::flink::path::host_in_hdfs_path;
 use crate::io::{Bounds, ConfigFile};
 use std::path::{Path, PathBuf};
 
@@ -56,6 +58,40 @@ fn fault_of_only_directory(
     let path = path.clone();
     let is_known = !own.iter().chain(&other).any(|place| place.contains('$'));
     is_known.then_some(FaultKind::UnsharedJobDirectory { job_file, path })
+}
+
+/// Reports a job for these containers that cannot open its directory for checkpoints on HDFS.
+pub(super) fn unusable_hdfs_directory(
+    services: &[&DescribedContainer],
+    code: &JobCode,
+    bounds: &Bounds,
+) -> Option<JobFault> {
+    const MOST_JOBS: usize = 20;
+
+    let job_manager = services.iter().find(|c| c.starts_job_manager())?;
+    let plugins = job_manager
+        .process
+        .as_ref()
+        .and_then(|process| process.plugins.as_ref());
+    let lacks_hadoop = plugins.is_some_and(|jars| !jars.iter().any(|jar| jar == HADOOP_CLASSPATH));
+
+    let mut jobs = code.directories.get(&None)?.iter().take(MOST_JOBS);
+    jobs.find_map(|job| {
+        let uri = hdfs_directory(&read_text(job)?)?;
+        let has_host_in_path = host_in_hdfs_path(&uri).is_some();
+        let job_file = job.file_name()?.to_string_lossy().into_owned();
+
+        let is_reported = (lacks_hadoop || has_host_in_path)
+            && job.starts_with(project_of(&job_manager.path)?)
+            && started_job(&read_text(&job_manager.path)?, std::slice::from_ref(job)).is_some()
+            && !is_for_other_cluster(job, &job_manager.path, code, bounds)
+            && JobPlacement::of(services, bounds)?.is_submitted(job);
+        is_reported.then_some(JobFault::UnusableHdfs {
+            job_file,
+            lacks_hadoop,
+            has_host_in_path,
+        })
+    })
 }
 
 /// Checks each job by itself. A volume at its directory shows that the job is for this cluster.
@@ -138,8 +174,12 @@ fn directory_of_setting(
 ) -> Option<String> {
     let compose_file = &job_manager.path;
     let project = project_of(compose_file).filter(|project| bounds.contain_real_path(project))?;
-    if runs_in_editor(&read_text(job_file)?) {
+    let (compose_text, job_text) = (read_text(compose_file)?, read_text(job_file)?);
+    if runs_in_editor(&job_text) {
         return None;
+    }
+    if let Some(path) = directory_of_variable(&compose_text, &job_text) {
+        return Some(path);
     }
 
     let path = only_checkpoint_directory(project, compose_file)?;
@@ -149,7 +189,7 @@ fn directory_of_setting(
                 && line.contains(['$', '/'])
                 && !line.contains(&path)
     };
-    (!read_text(compose_file)?.lines().any(may_name_other)).then_some(path)
+    (!compose_text.lines().any(may_name_other)).then_some(path)
 }
 
 /// Reports a volume that is named after checkpoints, if a job takes them and nothing names a directory.

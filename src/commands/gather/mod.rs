@@ -4,6 +4,7 @@
 
 mod access;
 mod account_permissions;
+mod added_connector;
 mod arguments;
 mod assessed;
 mod built_service;
@@ -89,6 +90,7 @@ mod project_files;
 mod project_image;
 mod project_versions;
 mod python_functions;
+mod python_imports;
 mod python_package;
 pub(crate) mod read_store;
 mod readers;

@@ -1,19 +1,23 @@
-//! Finds a script or jar that a command submits under another name than its container has.
+//! Finds a script or jar that a command submits under another name than its container has, or that
+//! a mounted directory lacks.
 
 use super::containers::{DescribedContainer, normalized, read_text};
 use super::exercise::may_be_exercise;
 use super::files_around::has_word;
 use super::image_files::{ImageFiles, Presence, maven_names_differ};
 use super::image_source::ImageSource;
+use super::jar_sources::may_fetch_jars;
 use super::job_builds::JobBuilds;
+use super::missing_paths::is_missing_file;
 use super::project_files::{is_tracked, repository_root};
 use super::repository_lines::may_have_line;
 use super::service_directories::volume_at;
-use super::started_command::{StartedCommand, keeps_working_directory};
+use super::started_command::{StartedCommand, keeps_working_directory, project_file};
 use crate::config::dockerfile::BuiltImage;
 use crate::config::manifest::{
-    FaultKind, JobClient, SubmitCommand, artifact_of, contains_any, file_name,
+    FaultKind, JobClient, JobFault, SubmitCommand, artifact_of, contains_any, file_name,
 };
+use crate::flink::job_source::{added_jars, without_comments};
 use crate::io::ConfigFile;
 use std::path::{Path, PathBuf};
 
@@ -75,6 +79,74 @@ pub(super) fn misnamed_job(
         script: script.file_name()?.to_string_lossy().into_owned(),
         source: path,
     })
+}
+
+/// Reports a jar from an earlier stage of the Dockerfile, if a mount hides it and nothing builds it
+/// on the host.
+pub(super) fn hidden_jar(
+    file: &ConfigFile,
+    container: &DescribedContainer,
+    script: &Path,
+    job: &SubmitCommand,
+) -> Option<JobFault> {
+    let path = submitted_path(container, script, job).filter(|path| path.ends_with(".jar"))?;
+    let on_host = absent_mounted_file(container, &path)?;
+    let volume = volume_at(&container.volumes, &path)?;
+
+    let copies = container.built_image.as_ref()?.stage_copies.iter();
+    let is_hidden = copies
+        .map(|copy| Path::new(&copy.target))
+        .any(|target| Path::new(&path).starts_with(target) && target.starts_with(&volume.target));
+    let provides_on_host = |line: &str| {
+        contains_any(
+            line,
+            &["cp ", "gradle ", "gradlew ", "mvn ", "mvnw ", "sbt "],
+        ) && !["COPY ", "FROM ", "RUN "]
+            .iter()
+            .any(|start| line.starts_with(start))
+    };
+
+    let is_reported = is_hidden
+        && !is_in_git(file, &on_host)
+        && !may_have_line(file, provides_on_host)
+        && !may_bring_files(file, container);
+    is_reported.then(|| JobFault::HiddenJar {
+        path,
+        volume: volume.source.clone(),
+    })
+}
+
+/// Reports a jar in `add_jars` or `pipeline.jars` of a job for PyFlink that a mounted directory
+/// lacks. Flink ignores a missing jar in `pipeline.classpaths`.
+pub(super) fn missing_added_jar(
+    file: &ConfigFile,
+    container: &DescribedContainer,
+    job: &SubmitCommand,
+) -> Option<JobFault> {
+    let job_path = job.job_file().filter(|_| job.starts_python())?;
+    let code = without_comments(&read_text(
+        &project_file(container, job_path, &file.bounds)?.host_path,
+    )?);
+
+    let source = added_jars(&code).into_iter().find_map(|path| {
+        let on_host = absent_mounted_file(container, path)?;
+        let source = container.place_of(path)?;
+        // A jar that is mounted by itself has its own finding.
+        let is_missing = volume_at(&container.volumes, path)?.target != path
+            && !source.contains('$')
+            && !is_in_git(file, &on_host)
+            && is_missing_file(&container.path, &source, &file.bounds);
+        is_missing.then_some(source)
+    })?;
+
+    let job_file = file_name(job_path).to_owned();
+    (!may_fetch_jars(file) && !may_bring_files(file, container))
+        .then_some(JobFault::MissingAddedJar { job_file, source })
+}
+
+/// A partial checkout can lack a file that a clone has.
+fn is_in_git(file: &ConfigFile, path: &Path) -> bool {
+    repository_root(file).and_then(|root| is_tracked(&root, path)) == Some(true)
 }
 
 /// The file that `flink run` opens in the container. `None` if the path is not certain, or if the
@@ -190,9 +262,8 @@ fn find_in_image(
     Some(ImageFiles { source, file }.find(path))
 }
 
-/// True if the command of the container, or any line of the repository, can add a file with this
-/// name.
-fn may_arrive_later(file: &ConfigFile, container: &DescribedContainer, name: &str) -> bool {
+/// True if the command of the container or its compose file can add files without naming them.
+fn may_bring_files(file: &ConfigFile, container: &DescribedContainer) -> bool {
     let brings_files = |text: &str| BRINGING_WORDS.iter().any(|word| has_word(text, word));
     let command = StartedCommand::of(container);
     let line = command.words.join(" ");
@@ -203,6 +274,12 @@ fn may_arrive_later(file: &ConfigFile, container: &DescribedContainer, name: &st
     is_prepared
         || brings_files(&line)
         || read_text(&container.path).is_none_or(|text| brings_files(&text))
+}
+
+/// True if the command of the container, or any line of the repository, can add a file with this
+/// name.
+fn may_arrive_later(file: &ConfigFile, container: &DescribedContainer, name: &str) -> bool {
+    may_bring_files(file, container)
         || may_have_line(file, |line| {
             let before_client = line
                 .rsplit_once("flink run")

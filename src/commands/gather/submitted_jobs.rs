@@ -8,11 +8,12 @@ use super::job_jar::submitted_jar_fault;
 use super::missing_paths::{has_files, is_missing_file};
 use super::project_files::{ProjectFiles, repository_root};
 use super::python_functions::{mounted_job_without_pyflink, task_manager_without_pyflink};
+use super::python_imports::missing_packages;
 use super::python_package::installs_pyflink;
 use super::readers::find_service;
 use super::service_directories::volume_at;
 use super::started_command::StartedCommand;
-use super::submitted_file::{absolute_path, misnamed_job};
+use super::submitted_file::{absolute_path, hidden_jar, misnamed_job, missing_added_jar};
 use crate::config::dockerfile::{BuiltImage, is_dockerfile_name};
 use crate::config::manifest::{
     DerivedImage, FaultKind, JobClient, SubmitCommand, contains_any, file_name, is_host_directory,
@@ -67,33 +68,43 @@ pub(super) fn submission_fault(file: &ConfigFile, service: &str) -> Option<Fault
         .chain(of_scripts)
         .take(MOST_JOBS)
         .collect();
-    let fault = jobs
-        .iter()
-        .find_map(|(script, job)| job_fault(&container, script, job, bounds))
-        .or_else(|| {
-            jobs.iter().find_map(|(script, job)| {
-                task_manager_without_pyflink(&container, script, job, bounds).or_else(|| {
-                    submitted_jar_fault(file, &container, script, job).map(FaultKind::Job)
-                })
-            })
-        })
-        .or_else(|| call_without_python(&container, &scripts, bounds))
-        .or_else(|| {
-            jobs.iter().find_map(|(script, job)| {
-                misnamed_job(
-                    file,
-                    &container,
-                    checked_image(&container, bounds),
-                    script,
-                    job,
-                )
-            })
-        })
-        .or_else(|| mounted_job_without_pyflink(file, &container));
-    fault.filter(|fault| {
+
+    first_fault(file, &container, &jobs, &scripts).filter(|fault| {
         !container.may_have_other_volumes(bounds)
             || matches!(fault, FaultKind::NoPython { .. }) && is_described_once(file, &container)
     })
+}
+
+/// `jobs` have the file with their command. `scripts` are the [`exec_lines`].
+fn first_fault(
+    file: &ConfigFile,
+    container: &DescribedContainer,
+    jobs: &[(&Path, SubmitCommand)],
+    scripts: &[(PathBuf, String)],
+) -> Option<FaultKind> {
+    let bounds = &file.bounds;
+    let image = || checked_image(container, bounds);
+
+    let runtime_fault = |(script, job): &(&Path, SubmitCommand)| {
+        task_manager_without_pyflink(container, script, job, bounds)
+            .or_else(|| submitted_jar_fault(file, container, script, job).map(FaultKind::Job))
+    };
+    let missing_part = |(script, job): &(&Path, SubmitCommand)| {
+        hidden_jar(file, container, script, job)
+            .or_else(|| missing_packages(file, container, &image()?, job))
+            .or_else(|| missing_added_jar(file, container, job))
+    };
+
+    jobs.iter()
+        .find_map(|(script, job)| job_fault(container, script, job, bounds))
+        .or_else(|| jobs.iter().find_map(runtime_fault))
+        .or_else(|| call_without_python(container, scripts, bounds))
+        .or_else(|| {
+            jobs.iter()
+                .find_map(|(script, job)| misnamed_job(file, container, image(), script, job))
+        })
+        .or_else(|| mounted_job_without_pyflink(file, container))
+        .or_else(|| jobs.iter().find_map(missing_part).map(FaultKind::Job))
 }
 
 /// The names of a service, with those in `commands` that Docker Compose makes: `PROJECT-SERVICE-1`.
@@ -214,7 +225,7 @@ pub(super) fn client_in_other_file(
 ) -> Option<(JobClient, String)> {
     let container = find_service(file, service)?;
     let command = StartedCommand::of(&container);
-    let image = without_entrypoint(&container);
+    let image = without_entrypoint(&container).map(without_harmless_steps);
     let derived = image.as_ref().and_then(DerivedImage::of);
     let has_options_of_base =
         container.has_official_image || derived.is_some_and(DerivedImage::keeps_address);
@@ -230,6 +241,19 @@ pub(super) fn client_in_other_file(
         plain_client(&words)?,
         path.file_name()?.to_string_lossy().into_owned(),
     ))
+}
+
+/// `DerivedImage` assumes that steps behind `WORKDIR /opt/flink/bin` edit Flink's scripts. `chmod`
+/// does not.
+fn without_harmless_steps(mut image: BuiltImage) -> BuiltImage {
+    if image
+        .steps
+        .iter()
+        .all(|step| step.starts_with("cd ") || step.starts_with("chmod "))
+    {
+        image.steps.clear();
+    }
+    image
 }
 
 /// True if the command submits a job, or is a script that fctl has read.
@@ -268,12 +292,17 @@ fn started_script(command: &StartedCommand<'_>, bounds: &Bounds) -> Option<(Path
     (!contains_any(&lower, &CHANGING_TEXTS) && !names_python(&text)).then_some((path, text))
 }
 
+/// True if the scripts around a compose file can be about the cluster of another one.
+pub(super) fn has_other_cluster_around(compose_file: &Path, bounds: &Bounds) -> bool {
+    let is_other = |path: &Path| path != compose_file && is_yaml(path);
+    let has_cluster = |text: &str| text.contains("services:") && text.contains("jobmanager");
+    any_file_around(compose_file, bounds, is_other, has_cluster)
+}
+
 /// The scripts and pages around a compose file, each with its first lines that have `exec`. Empty if they can
 /// be about another compose file.
 fn exec_lines(compose_file: &Path, bounds: &Bounds) -> Vec<(PathBuf, String)> {
-    let is_other = |path: &Path| path != compose_file && is_yaml(path);
-    let has_cluster = |text: &str| text.contains("services:") && text.contains("jobmanager");
-    if any_file_around(compose_file, bounds, is_other, has_cluster) {
+    if has_other_cluster_around(compose_file, bounds) {
         return Vec::new();
     }
 

@@ -103,10 +103,28 @@ pub fn plain_client(command: &[String]) -> Option<JobClient> {
     let commands = simple_commands(command).into_iter();
     let mut words = commands
         .filter(|words| !only_prints(words) && *words != ["set", "-e"])
-        .flatten();
+        .flat_map(without_job_names);
     (client != JobClient::Application
         && !words.any(|word| word == "--help" || can_give_address(&word)))
     .then_some(client)
+}
+
+/// Removes the words in which a variable only chooses a job: the list of a loop, and the class
+/// behind `-c`.
+fn without_job_names(mut words: Vec<String>) -> Vec<String> {
+    if words.first().is_some_and(|word| word == "for") {
+        return Vec::new();
+    }
+
+    let flag = words
+        .windows(2)
+        .position(|pair| ["-c", "--class"].contains(&pair[0].as_str()));
+    if let Some(flag) = flag
+        && words[..flag].iter().any(|word| file_name(word) == "flink")
+    {
+        words.remove(flag + 1);
+    }
+    words
 }
 
 fn can_give_address(word: &str) -> bool {

@@ -87,7 +87,7 @@ pub fn connector_for_flink_1(
     jars: &[&str],
     image: &ImageVersion,
     built: Option<&BuiltImage>,
-    added_by: &'static str,
+    added_by: &str,
 ) -> Option<FaultKind> {
     if !image.is_flink_2() {
         return None;
@@ -106,7 +106,7 @@ pub fn connector_for_flink_1(
         failing_use,
         others: old.map(|(jar, _)| jar).collect(),
         has_new_jars: jars.iter().copied().any(is_for_flink_2),
-        added_by,
+        added_by: added_by.to_owned(),
         may_have_pyflink: built.is_some_and(may_install_pyflink),
     })
 }

@@ -183,7 +183,7 @@ pub enum FaultKind {
         /// True if the image also gets a jar that is built for Flink 2.
         has_new_jars: bool,
         /// "the Dockerfile" or "a volume".
-        added_by: &'static str,
+        added_by: String,
         may_have_pyflink: bool,
     },
     /// The Dockerfile adds a connector for Kafka that needs the Guava of an older Flink.

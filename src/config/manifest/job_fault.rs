@@ -10,6 +10,8 @@ pub enum JobCheck {
     Java,
     Slots,
     Jars,
+    Hdfs,
+    Connectors,
 }
 
 /// What needs the slots of a cluster.
@@ -47,6 +49,21 @@ pub enum JobFault {
         job_file: String,
         task_manager: String,
     },
+    /// The job writes checkpoints to HDFS, and cannot open the path for one or both reasons.
+    UnusableHdfs {
+        job_file: String,
+        lacks_hadoop: bool,
+        has_host_in_path: bool,
+    },
+    /// The job imports modules of these packages, which the image of its client lacks.
+    MissingPackages {
+        job_file: String,
+        packages: Vec<&'static str>,
+    },
+    /// The job adds a jar from a mounted directory, and the host has no file at `source`.
+    MissingAddedJar { job_file: String, source: String },
+    /// The image has the jar at `path`, and the mount of `volume` hides it.
+    HiddenJar { path: String, volume: String },
     /// Only the JobManager of an application has jars in `usrlib`.
     NoUserJars,
     /// The job adds the jar at `path`, and the image has the jar `similar` in `lib` instead.

@@ -191,13 +191,15 @@ pub use service_link::add_callers;
 pub use snippet::is_snippet;
 pub use sql_fault::SqlFault;
 pub use started::{AbsentFile, OldOperator, OwnImage, StartedProcesses};
-pub use submission::{JarJob, JobClient, SubmitCommand, runs_python_behind_exec};
+pub use submission::{
+    JarJob, JobClient, SubmitCommand, jars_added_to_lib, runs_python_behind_exec,
+};
 pub use templated_object::{add_templated_objects, has_templated_object};
 pub use unpacked_image::is_unpacked_flink;
 pub use unread_variables::names_of_size;
 pub use unwritable_directory::{
     HA_DIRECTORY, LOCAL_DIRECTORIES, first_local_directory, ha_path, is_host_directory,
-    is_only_for_root,
+    is_local_or_temporary, is_only_for_root,
 };
 pub use workload_fault::{AddressMistake, PodFault, SecurityFault, WorkloadFault};
 

@@ -213,6 +213,35 @@ pub fn runs_python_behind_exec(line: &str, containers: &[String]) -> bool {
         && commands_behind_exec(line, containers).iter().any(runs_file)
 }
 
+/// The names of the jars that a script puts into `lib` of one of these containers, with `docker cp`
+/// or with a download behind `docker exec`.
+pub fn jars_added_to_lib(script: &str, containers: &[String]) -> Vec<String> {
+    let is_container = |word: &String| {
+        containers
+            .iter()
+            .any(|name| word.split(':').next() == Some(name))
+    };
+
+    let mut jars = Vec::new();
+    for words in simple_commands(&["sh", "-c", script].map(str::to_owned)) {
+        let line = without_prefixes(&words).join(" ");
+        if !line.starts_with("docker")
+            || !line.contains("/flink/lib")
+            || !words.iter().any(is_container)
+        {
+            continue;
+        }
+
+        let is_copy = line.contains(" cp ") && words.last().is_some_and(is_container);
+        let paths = line
+            .split([' ', '\n', '"', '\'', ';'])
+            .filter(|path| path.ends_with(".jar"));
+        let added = paths.filter(|path| is_copy || path.contains("://"));
+        jars.extend(added.map(|path| file_name(path).to_owned()));
+    }
+    jars
+}
+
 fn commands_behind_exec(script: &str, containers: &[String]) -> Vec<Vec<String>> {
     let lines = commands_of(script).filter(|line| line.contains("docker"));
 

@@ -70,6 +70,15 @@ pub fn is_host_directory(source: &str) -> bool {
     source.starts_with("./") || source.starts_with("../")
 }
 
+/// True for a directory of the host that a new machine lacks, unless the project creates it. An
+/// administrator can have prepared any absolute path outside of `/tmp`.
+pub fn is_local_or_temporary(source: &str) -> bool {
+    let is_temporary = source.trim_end_matches('/').starts_with("/tmp/")
+        && !source.contains('$')
+        && !source.contains("..");
+    is_host_directory(source) || is_temporary
+}
+
 /// A volume that Docker creates for root, unless it exists. `None` for another one. `other_volumes` are
 /// those that another program may prepare.
 pub(super) fn root_volume(
@@ -79,7 +88,7 @@ pub(super) fn root_volume(
     let mount_path = volume.path.trim_end_matches('/');
     let source = volume.source.as_deref()?;
     let is_named = !source.contains(['/', '.', '~', '$', '\\']);
-    let is_for_root = is_host_directory(source) || is_named && !WRITABLE.contains(&mount_path);
+    let is_for_root = is_local_or_temporary(source) || is_named && !WRITABLE.contains(&mount_path);
     (is_for_root && !other_volumes.contains(source)).then(|| GivenFile {
         source: source.to_owned(),
         target: mount_path.to_owned(),
@@ -120,7 +129,7 @@ pub(super) fn unwritable_directory(
         let kind = FaultKind::UnwritableDirectory {
             option: option.to_owned(),
             mount_path: volume.target,
-            is_host_directory: is_host_directory(&volume.source),
+            is_host_directory: is_local_or_temporary(&volume.source),
             volume: volume.source,
         };
         let place = option_place(configured, option).unwrap_or_else(|| container.start_place());

@@ -179,7 +179,7 @@ pub(crate) fn check_allowed(args: &RecoveryRepair, recovery: &StorageReading) ->
         ),
         format!(
             "stop the JobManagers and wait until their ZooKeeper sessions have expired; if they crash one after the other, add --force {}",
-            quoted(&id)
+            quoted(id)
         ),
     ))
 }
