@@ -126,6 +126,29 @@ fn compact(code: &str) -> String {
     code.to_lowercase().replace(['_', ' ', '\n', '\\'], "")
 }
 
+/// The code without the blocks below `if`, `else` and `case`. The indentation shows where they end.
+pub fn outside_conditions(text: &str) -> String {
+    let mut block_indent = None;
+    let lines = text.split_inclusive('\n').filter(|line| {
+        let statement = line.trim_start();
+        let indent = line.len() - statement.len();
+        let is_inside = |outer| indent > outer || ["", "{"].contains(&statement.trim_end());
+        if block_indent.is_some_and(is_inside) {
+            return false;
+        }
+
+        let first_word = statement
+            .trim_start_matches(['}', ' '])
+            .split([' ', '(', ':', '{', '\r', '\n'])
+            .next();
+        let is_condition = matches!(first_word, Some("case" | "elif" | "else" | "if"))
+            && !statement.contains("__name__");
+        block_indent = is_condition.then_some(indent);
+        !is_condition
+    });
+    lines.collect()
+}
+
 /// True if the code builds a source, a sink or a table for Kafka.
 pub fn uses_kafka_connector(code: &str) -> bool {
     const TEXTS: [&str; 6] = [

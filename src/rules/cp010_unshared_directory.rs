@@ -19,7 +19,7 @@ on its own disk. The options can also be in a file that a compose file mounts, o
 jobs of the repository name exactly one such directory in their code, it counts for a compose file, too, unless that file
 names only the classes of other jobs. So does a constant or the default of a setting, if no file of the project names another
 place for checkpoints, or any remote storage. A variable such as `CHECKPOINT_DIR` counts if the job reads it and the compose
-file gives it one fixed value.
+file gives it one fixed value, unless that file also has Spark.
 
 In Kubernetes, the TaskManagers can be in another file of the same directory or kustomization. They are reported if there
 is only one JobManager, and none of them has a shared volume at the directory.

@@ -2,8 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{
-    Disk, FaultKind, HA_DIRECTORY, JobFault, LOCAL_DIRECTORIES, is_local_or_temporary,
-    path_of_file_uri,
+    Disk, FaultKind, HA_DIRECTORY, JobFault, LOCAL_DIRECTORIES, is_host_directory, path_of_file_uri,
 };
 use crate::flink::{Version, options};
 use crate::report::Severity;
@@ -22,7 +21,7 @@ starts Flink with images of the Flink project. The options can be in the compose
 reports a directory
 
 - on a named volume, if the image has no directory at the place of the volume,
-- in a directory beside the compose file, or below `/tmp` of the host, that does not exist.
+- in a directory beside the compose file that does not exist.
 
 The code of a job can name the directory for checkpoints, too, also with a constant of the same file. The rule then also reports
 a missing directory below a mount of `./`, because the checkout belongs to the user who cloned it.
@@ -39,8 +38,8 @@ In a FlinkDeployment with Flink's image, the rule reports such a place without a
 `blob.storage.directory`, `web.upload.dir`, the local files of RocksDB, and the checkpoints of Flink's StateMachineExample. HA007
 reports the checkpoints of other jobs.
 
-The rule is silent if another program than Flink mounts the same volume, or if a script, a Makefile or a Dockerfile changes an
-owner or permissions and names the directory.
+The rule is silent if another program than Flink mounts the same volume or a directory above it (not the whole checkout), or if
+a script, a Makefile or a Dockerfile changes an owner or permissions and names the directory.
 
 The finding is an info if no job or SQL file of the repository turns checkpoints on, if their interval is commented out, and for a
 directory of the host if the repository names Docker Desktop, but not Linux.
@@ -146,13 +145,10 @@ fn report_checkout(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
 /// "create it first, ...: `mkdir -p ./state && sudo chown 9999:9999 ./state`"
 fn creation_text(directory: &str) -> String {
-    let place = if directory.starts_with('/') {
-        "on the host"
-    } else {
-        "in the directory of the compose file"
-    };
     let directory = quoted(directory);
-    format!("create it first, {place}: `mkdir -p {directory} && sudo chown 9999:9999 {directory}`")
+    format!(
+        "create it first, in the directory of the compose file: `mkdir -p {directory} && sudo chown 9999:9999 {directory}`"
+    )
 }
 
 fn report_output_directory(subject: &Subject<'_>, findings: &mut Findings<'_>) {
@@ -222,7 +218,7 @@ fn report_start_directories<'a>(
 }
 
 fn message_and_help(volume: &str, mount_path: &str, effect: &str) -> (String, String) {
-    if is_local_or_temporary(volume) {
+    if is_host_directory(volume) {
         (
             format!(
                 "on Linux, Docker creates the missing directory {volume} for root, and Flink runs as the user flink: {effect}"

@@ -46,8 +46,8 @@ The rule does not check a Dockerfile with `{{`, or with an `ARG` that has no def
 An `ARG` for the id of a user or group, such as `DOCKER_GID`, does not count.
 
 A service without `build` has a Dockerfile, too, if another file of the Git repository builds exactly its `image`, for example
-with `docker build -t NAME`. If nothing builds a name such as `my-flink`, fctl takes the only Dockerfile for Flink beside the
-compose file. Other rules then check the service like one with `build`, and this rule reports wrong packages for PyFlink at `image`.
+with `docker build -t NAME`. Other rules then check the service like one with `build`, and this rule reports wrong packages
+for PyFlink at `image`.
 
 ## Why it matters
 The build fails. Without `--fail`, curl saves the error page as the jar: the build then succeeds, and the jobs fail.

@@ -216,7 +216,7 @@ fn is_host_directory(subject: &Subject<'_>, key: &str) -> bool {
             option,
             volume: Some(volume),
             ..
-        } => option == key && manifest::is_local_or_temporary(&volume.source),
+        } => option == key && manifest::is_host_directory(&volume.source),
         _ => false,
     })
 }

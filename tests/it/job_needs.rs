@@ -70,23 +70,75 @@ fn a_job_cannot_open_hdfs() {
 }
 
 #[test]
-fn docker_creates_a_temporary_directory_for_root() {
-    let is_reported = |source: &str, page| {
-        let compose = cluster(
-            IMAGE,
-            &format!("{source}:/state"),
-            "FLINK_PROPERTIES: 'state.checkpoints.dir: file:///state'",
-        );
-        with_job(&compose, "", &[("README.md", page)]).contains("create it first, on the host")
+fn another_service_can_prepare_a_parent_directory() {
+    let flink = cluster(
+        IMAGE,
+        "./data/state:/state",
+        "FLINK_PROPERTIES: 'state.checkpoints.dir: file:///state'",
+    );
+    let is_reported = |source| {
+        let compose = format!("{flink}  init:\n    image: busybox\n    volumes: [{source}:/d]\n");
+        with_job(&compose, "", &[]).contains("CP011")
     };
 
-    assert!(is_reported("/tmp/fctl-absent", ""));
-    assert!(!is_reported(
-        "/tmp/fctl-absent",
-        "mkdir -m 777 /tmp/fctl-absent"
-    ));
-    assert!(!is_reported("/mnt/fctl-absent", ""));
-    assert!(!is_reported("/tmp/", ""));
+    assert!(!is_reported("./data"));
+    assert!(is_reported("./dat"));
+    assert!(is_reported("."));
+}
+
+#[test]
+fn a_call_below_a_condition_need_not_run() {
+    let compose = cluster("build: .", "./jobs:/jobs, ./jars:/opt/flink/jars", "");
+    let others = [SUBMIT, ("Dockerfile", PYFLINK), ("jars/udf-2.jar", "")];
+
+    for (call, rule) in [
+        (
+            "config.set_checkpoint_storage_dir('hdfs:///namenode:8020/a')",
+            "XF003",
+        ),
+        ("env.add_jars('file:///opt/flink/jars/udf-1.jar')", "MA026"),
+    ] {
+        let is_reported =
+            |before| with_job(&compose, &format!("{before}{call}"), &others).contains(rule);
+
+        assert!(!is_reported("if production:\n\n    "), "{call}");
+        assert!(is_reported("if production:\n    pass\n"), "{call}");
+        assert!(is_reported("if __name__ == '__main__':\n    "), "{call}");
+    }
+}
+
+#[test]
+fn a_page_can_provide_what_a_job_needs() {
+    let compose = cluster("build: .", "./jobs:/jobs", "CHECKPOINT_DIR: file:///state");
+
+    for (line, page, rule) in [
+        ("import dotenv", "pip install python-dotenv", "MA026"),
+        (
+            "import dotenv",
+            "Add -pyclientexec /jobs/venv/bin/python",
+            "MA026",
+        ),
+        (
+            "config.set_checkpoint_storage_dir('hdfs://namenode/a')",
+            "Copy flink-shaded-hadoop-2-uber.jar",
+            "XF004",
+        ),
+        (
+            "config.set_checkpoint_storage_dir(os.getenv('CHECKPOINT_DIR', 's3://a'))",
+            "Add -e CHECKPOINT_DIR=s3://b",
+            "CP010",
+        ),
+    ] {
+        let is_reported = |page| {
+            with_job(
+                &compose,
+                line,
+                &[SUBMIT, ("Dockerfile", PYFLINK), ("README.md", page)],
+            )
+            .contains(rule)
+        };
+        assert_eq!(["", page].map(is_reported), [true, false], "{page}");
+    }
 }
 
 #[test]
@@ -192,6 +244,10 @@ fn a_mount_hides_the_built_jar() {
 
     assert!(is_reported("./target:/app", ("README.md", "")));
     assert!(!is_reported("./target:/app", ("README.md", "mvn package")));
+    assert!(!is_reported(
+        "./target:/app",
+        ("Makefile", "$(MVN) package")
+    ));
     assert!(!is_reported("./target:/app", ("target/orders.jar", "")));
     assert!(!is_reported("./data:/app/data", ("README.md", "")));
 }

@@ -42,5 +42,5 @@ fn too_many_files_are_reported() {
 
 #[test]
 fn too_much_text_is_reported() {
-    expect![[r#"0 found, skipped [{"check":"some checks that search all of birds/","reason":"they would read more than 20 MB"}]"#]].assert_eq(&check_with_scripts(41, &"a".repeat(500_000)));
+    expect![[r#"0 found, skipped [{"check":"some checks that search all of birds/","reason":"they would read more than 50 MB"}]"#]].assert_eq(&check_with_scripts(101, &"a".repeat(500_000)));
 }

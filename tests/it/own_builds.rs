@@ -52,8 +52,11 @@ fn a_command_connects_an_image_to_its_dockerfile() {
 }
 
 #[test]
-fn a_dockerfile_beside_the_file_counts_unless_it_has_another_name() {
-    for (page, count) in [("", 1), ("docker build -t other .", 0)] {
+fn a_dockerfile_beside_the_file_needs_a_command() {
+    for (page, count) in [
+        ("docker build -t worker .", 1),
+        ("docker load -i worker.tar", 0),
+    ] {
         let dockerfile = ("Dockerfile", "FROM flink:1.17.2\n");
         assert_count(
             &[("compose.yaml", CLUSTER), dockerfile, ("README.md", page)],

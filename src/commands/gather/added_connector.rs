@@ -42,14 +42,16 @@ pub(super) fn added_old_connector(
         )
     };
 
-    let of_script = files_around(&job_manager.path, bounds, is_script).find_map(|(path, text)| {
-        fault_of(
-            &path.to_string_lossy(),
-            &jars_added_to_lib(&text, &job_manager.host_names),
-        )
-    });
+    let scripts: Vec<_> = files_around(&job_manager.path, bounds, is_script)
+        .map(|(path, text)| (path, jars_added_to_lib(&text, &job_manager.host_names)))
+        .collect();
+    let of_script = scripts
+        .iter()
+        .find_map(|(path, jars)| fault_of(&path.to_string_lossy(), jars));
     if of_script.is_some() {
-        return of_script;
+        // A script is outdated if another one adds the same connector for Flink 2.
+        let all_jars: Vec<String> = scripts.into_iter().flat_map(|(_, jars)| jars).collect();
+        return fault_of("", &all_jars).and(of_script);
     }
 
     let placement = JobPlacement::of(services, bounds)?;
@@ -59,7 +61,8 @@ pub(super) fn added_old_connector(
     })
 }
 
-/// The connectors of a Dockerfile or a volume have their own checks, and Flink prefers those in `lib`.
+/// The connectors of a Dockerfile or a volume have their own checks, and Flink prefers those in
+/// `lib`.
 fn starts_with_connectors(service: &DescribedContainer) -> bool {
     let dockerfile = service.dockerfile.as_deref().and_then(read_text);
     dockerfile.is_some_and(|text| text.contains("-connector-"))

@@ -4,7 +4,7 @@ use super::small_file::read_text;
 use crate::config::dockerfile::{BuiltImage, GivenFile};
 use crate::config::manifest::{
     ComposeService, ContainerUser, DerivedImage, ImageMaker, ImageVersion, OWNER_PROGRAMS,
-    contains_any, is_local_or_temporary, is_official_by_default, plugins_with_image,
+    contains_any, is_host_directory, is_official_by_default, plugins_with_image,
 };
 use std::path::Path;
 
@@ -91,7 +91,7 @@ pub(super) fn root_volumes(service: &ComposeService, image: Option<&BuiltImage>)
     }
 
     let is_for_root = |volume: &&GivenFile| {
-        is_local_or_temporary(&volume.source)
+        is_host_directory(&volume.source)
             || derived.is_none_or(|image| !image.may_create(&volume.target))
     };
     service

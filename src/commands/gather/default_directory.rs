@@ -1,11 +1,12 @@
 //! Finds the directory for checkpoints of jobs that take it from a constant or a setting.
 
 use super::containers::read_text;
-use super::files_around::{can_configure_job, has_extension, is_script};
+use super::files_around::{any_file_around, can_configure_job, has_extension, is_script};
 use super::job_code::without_block_comments;
 use super::project_files::ProjectFiles;
 use crate::config::manifest::{contains_any, only_value, path_of_file_uri};
 use crate::flink::job_source::without_comments;
+use crate::io::Bounds;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -88,24 +89,42 @@ fn checkpoint_uris(text: &str) -> Vec<&str> {
 }
 
 /// The local directory in a variable such as `CHECKPOINT_DIR`, if the job reads that variable and
-/// the compose file gives it only this fixed value.
-pub(super) fn directory_of_variable(compose_text: &str, job_text: &str) -> Option<String> {
+/// the compose file and the commands around it give it only this fixed value.
+pub(super) fn directory_of_variable(
+    compose_file: &Path,
+    job_text: &str,
+    bounds: &Bounds,
+) -> Option<String> {
     const QUOTES: [char; 2] = ['"', '\''];
 
+    // Spark and models for machine learning have checkpoints, too.
+    let settings = without_comments(&read_text(compose_file)?);
+    if settings.contains("spark") {
+        return None;
+    }
+    let is_for_state = |name: &&str| {
+        name.contains("CHECKPOINT")
+            && contains_any(name, &["DIR", "PATH", "STORAGE", "URI"])
+            && !name.contains("MODEL")
+    };
     let code = without_comments(&without_block_comments(job_text));
-    let read_names: BTreeSet<&str> = code
-        .split(QUOTES)
-        .filter(|name| {
-            name.contains("CHECKPOINT") && contains_any(name, &["DIR", "PATH", "STORAGE", "URI"])
-        })
-        .collect();
+    let read_names: BTreeSet<&str> = code.split(QUOTES).filter(is_for_state).collect();
 
-    let settings = without_comments(compose_text);
-    let values = settings.lines().filter_map(|line| {
+    let variables = settings.lines().filter_map(|line| {
         let (name, value) = line.trim_start_matches(['-', ' ']).split_once(['=', ':'])?;
-        read_names
-            .contains(name.trim_matches(QUOTES))
-            .then(|| value.trim().trim_matches(QUOTES))
+        let name = read_names.get(name.trim_matches(QUOTES))?;
+        Some((name, value.trim().trim_matches(QUOTES)))
     });
-    path_of_file_uri(only_value(values)?).filter(|path| !path.contains('$'))
+    let (name, value) = only_value(variables)?;
+    let path = path_of_file_uri(value).filter(|path| !path.contains('$'))?;
+
+    // An `export` on the host does not replace a fixed value, but a flag of Docker does.
+    let sets_other = |text: &str| {
+        text.lines().any(|line| {
+            line.contains(name)
+                && contains_any(line, &["--env", "-e ", "exec "])
+                && !line.contains(value)
+        })
+    };
+    (!any_file_around(compose_file, bounds, is_script, sets_other)).then_some(path)
 }

@@ -2,6 +2,7 @@
 
 use super::files_around::is_yaml;
 use super::plain_path::normalized;
+use super::skipped_searches::skip_search;
 use crate::config::dockerfile::{self, BuiltImage, is_dockerfile_name};
 use crate::config::manifest::{
     ImageBuild, ImageVersion, UNKNOWN_VALUE, contains_any, file_name, image_builds, only_value,
@@ -92,9 +93,11 @@ impl ProjectImages {
             .collect();
 
         for (path, text) in others {
-            if images.of_flink.is_empty()
-                || images.builds.len().max(images.dockerfiles.len()) > MOST_BUILDS
-            {
+            if images.of_flink.is_empty() {
+                return Self::default();
+            }
+            if images.builds.len().max(images.dockerfiles.len()) > MOST_BUILDS {
+                skip_search(root, format!("it builds more than {MOST_BUILDS} images"));
                 return Self::default();
             }
 
@@ -197,42 +200,6 @@ impl ProjectImages {
                 && build.names.iter().any(|name| is_same_image(name, image))
         });
         build?.stage.clone()
-    }
-
-    /// The only Dockerfile for Flink beside a manifest, if no file builds it or the `image`.
-    /// People then build the image by hand.
-    pub(super) fn unbuilt_source_beside(
-        &self,
-        manifest: &Path,
-        image: &str,
-    ) -> Option<ImageSource> {
-        let directory = manifest.parent()?;
-        let dockerfile = only_value(
-            self.of_flink
-                .iter()
-                .filter(|path| path.starts_with(directory)),
-        )?;
-        let is_related = |build: &LocatedBuild| {
-            build.dockerfile.as_ref() == Some(dockerfile)
-                || build
-                    .names
-                    .iter()
-                    .any(|name| name_and_tag(name).0 == name_and_tag(image).0)
-        };
-        if dockerfile.parent() != Some(directory) || self.builds.iter().any(is_related) {
-            return None;
-        }
-
-        let mut source = self.read_source(dockerfile, None)?;
-        source.context = Some(directory.to_owned());
-
-        // The image can be the base of this Dockerfile, or be left from an earlier version of it.
-        // `flink:1.0` and `flink:1.1` are usually names of local builds.
-        let base = ImageVersion::of(&source.built.base)
-            .filter(|base| base.is_official && base.is_at_least((1, 2)))?;
-        let fits_tag = ImageVersion::of(image)
-            .is_none_or(|named| named.is_latest() || named.is_same_release(&base));
-        fits_tag.then_some(source)
     }
 
     fn source_of_builds(

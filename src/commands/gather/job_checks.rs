@@ -7,7 +7,8 @@ use super::files_around::{can_configure_job, has_extension};
 use super::given_paths::given_sources;
 use super::jar_paths::wrong_jar_path;
 use super::job_code::{JobCode, without_block_comments};
-use super::job_directory::{project_of, unusable_hdfs_directory};
+use super::job_directory::project_of;
+use super::job_hdfs::unusable_hdfs_directory;
 use super::job_jar::cluster_java_fault;
 use super::kafka_address::unreached_kafka;
 use super::kafka_client::failing_kafka_client;
@@ -42,7 +43,7 @@ pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<Fault
         // Further volumes do not matter for this check.
         JobCheck::Java => return cluster_java_fault(file, &services).map(FaultKind::Job),
         JobCheck::Connectors => return added_old_connector(jobs, &services, &root, &file.bounds),
-        JobCheck::Hdfs => unusable_hdfs_directory(&services, &code, &file.bounds),
+        JobCheck::Hdfs => unusable_hdfs_directory(file, &services, &code),
         JobCheck::Kafka => unreached_kafka(jobs, &services, &root, &file.bounds),
         JobCheck::KafkaClient => failing_kafka_client(jobs, &path, &root),
         JobCheck::Jars => missing_user_jars(&services)

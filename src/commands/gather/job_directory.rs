@@ -5,14 +5,12 @@ use super::default_directory::{directory_of_variable, only_checkpoint_directory}
 use super::directory_names::is_compose_directory;
 use super::files_around::{is_created_by_docker, is_yaml};
 use super::given_paths::{given_paths, is_given};
-use super::job_code::{JobCode, constant_directory, hdfs_directory, runs_in_editor};
-use super::job_placement::JobPlacement;
+use super::job_code::{JobCode, constant_directory, runs_in_editor};
 use super::project_files::ProjectFiles;
 use super::readers::find_service;
 use super::service_directories::{directory_for_root, volume_at};
-use crate::config::manifest::{FaultKind, HADOOP_CLASSPATH, JobFault, contains_any};
+use crate::config::manifest::{FaultKind, contains_any};
 use crate::flink::options;
-use crate::flink::path::host_in_hdfs_path;
 use crate::io::{Bounds, ConfigFile};
 use std::path::{Path, PathBuf};
 
@@ -58,40 +56,6 @@ fn fault_of_only_directory(
     let path = path.clone();
     let is_known = !own.iter().chain(&other).any(|place| place.contains('$'));
     is_known.then_some(FaultKind::UnsharedJobDirectory { job_file, path })
-}
-
-/// Reports a job for these containers that cannot open its directory for checkpoints on HDFS.
-pub(super) fn unusable_hdfs_directory(
-    services: &[&DescribedContainer],
-    code: &JobCode,
-    bounds: &Bounds,
-) -> Option<JobFault> {
-    const MOST_JOBS: usize = 20;
-
-    let job_manager = services.iter().find(|c| c.starts_job_manager())?;
-    let plugins = job_manager
-        .process
-        .as_ref()
-        .and_then(|process| process.plugins.as_ref());
-    let lacks_hadoop = plugins.is_some_and(|jars| !jars.iter().any(|jar| jar == HADOOP_CLASSPATH));
-
-    let mut jobs = code.directories.get(&None)?.iter().take(MOST_JOBS);
-    jobs.find_map(|job| {
-        let uri = hdfs_directory(&read_text(job)?)?;
-        let has_host_in_path = host_in_hdfs_path(&uri).is_some();
-        let job_file = job.file_name()?.to_string_lossy().into_owned();
-
-        let is_reported = (lacks_hadoop || has_host_in_path)
-            && job.starts_with(project_of(&job_manager.path)?)
-            && started_job(&read_text(&job_manager.path)?, std::slice::from_ref(job)).is_some()
-            && !is_for_other_cluster(job, &job_manager.path, code, bounds)
-            && JobPlacement::of(services, bounds)?.is_submitted(job);
-        is_reported.then_some(JobFault::UnusableHdfs {
-            job_file,
-            lacks_hadoop,
-            has_host_in_path,
-        })
-    })
 }
 
 /// Checks each job by itself. A volume at its directory shows that the job is for this cluster.
@@ -147,7 +111,12 @@ fn is_checked(
 }
 
 /// True if another compose file gives the job to its JobManager, and this one does not.
-fn is_for_other_cluster(job: &Path, compose_file: &Path, code: &JobCode, bounds: &Bounds) -> bool {
+pub(super) fn is_for_other_cluster(
+    job: &Path,
+    compose_file: &Path,
+    code: &JobCode,
+    bounds: &Bounds,
+) -> bool {
     const MOST_FILES: usize = 20;
 
     let gets_job = |service: &DescribedContainer| is_given(job, &given_paths(service));
@@ -178,7 +147,7 @@ fn directory_of_setting(
     if runs_in_editor(&job_text) {
         return None;
     }
-    if let Some(path) = directory_of_variable(&compose_text, &job_text) {
+    if let Some(path) = directory_of_variable(compose_file, &job_text, bounds) {
         return Some(path);
     }
 
@@ -226,7 +195,7 @@ fn unused_volume(
 }
 
 /// The job among `files` that a compose file can run. `None` if it names only the classes of other jobs.
-fn started_job<'a>(compose_text: &str, files: &'a [PathBuf]) -> Option<&'a PathBuf> {
+pub(super) fn started_job<'a>(compose_text: &str, files: &'a [PathBuf]) -> Option<&'a PathBuf> {
     let classes = main_classes(compose_text);
     if classes.is_empty() {
         return files.last();

@@ -49,6 +49,7 @@ mod job_code;
 mod job_commands;
 mod job_directory;
 mod job_file;
+mod job_hdfs;
 mod job_jar;
 pub(crate) mod job_managers;
 mod job_placement;

@@ -7,7 +7,7 @@ use super::image_source::ProjectImages;
 use super::plain_path::path_from;
 use super::project_files::{ProjectFiles, root_above};
 use crate::config::manifest::{
-    ComposeBuild, ComposeService, local_name, read_services, read_services_with_builds,
+    ComposeBuild, ComposeService, read_services, read_services_with_builds,
 };
 use crate::io::Bounds;
 use std::collections::BTreeSet;
@@ -50,12 +50,7 @@ fn outside_builds(
     let images = Option::as_ref(&images)?;
 
     let builds = names.iter().take(MOST_IMAGES).filter_map(|name| {
-        let is_only_local = names.len() == 1 && local_name(name).is_some();
-        let source = images.source_with_name(path, name).or_else(|| {
-            images
-                .unbuilt_source_beside(path, name)
-                .filter(|_| is_only_local)
-        })?;
+        let source = images.source_with_name(path, name)?;
         let context = source.context.filter(|context| context.starts_with(root))?;
 
         Some(ComposeBuild {

@@ -8,14 +8,14 @@ use std::fs::DirEntry;
 use std::path::{Path, PathBuf};
 
 /// Directories that contain no files of the project.
-const SKIPPED_DIRECTORIES: [&str; 4] = [".git", "node_modules", "target", ".venv"];
+const SKIPPED_DIRECTORIES: [&str; 5] = [".git", "site-packages", "node_modules", "target", ".venv"];
 
 /// The listing ends after this many files and directories.
 const MOST_ENTRIES: usize = 20_000;
 
 /// One search reads at most this many files, and this much text.
 pub(super) const MOST_FILES: usize = 3_000;
-const MOST_MEGABYTES: u64 = 20;
+const MOST_MEGABYTES: u64 = 50;
 
 /// The root of the repository can be this many directories above that of the configuration.
 const MOST_LEVELS: usize = 5;
@@ -92,9 +92,7 @@ impl ProjectFiles {
 
     /// The wanted files with their texts, within the limits of [`Self::select`].
     pub(super) fn texts(&self, is_wanted: fn(&Path) -> bool) -> Option<Vec<(PathBuf, String)>> {
-        let paths = self.select(is_wanted)?.into_iter();
-        let texts = paths.map(|path| (path.clone(), read_text(path).unwrap_or_default()));
-        Some(texts.collect())
+        self.select(is_wanted).map(with_texts)
     }
 
     /// All files that a search wants to read. `None` if they are too many or too large, or if some
@@ -103,7 +101,7 @@ impl ProjectFiles {
         self.select_at_most(MOST_FILES, is_wanted)
     }
 
-    /// As [`Self::select`], for a search that does much work for each file.
+    /// As [`Self::select`], with another limit for the number of files.
     pub(super) fn select_at_most(
         &self,
         limit: usize,
@@ -194,6 +192,14 @@ impl ProjectFiles {
         }
         project
     }
+}
+
+/// The text of a file that cannot be read is empty.
+pub(super) fn with_texts(paths: Vec<&PathBuf>) -> Vec<(PathBuf, String)> {
+    paths
+        .into_iter()
+        .map(|path| (path.clone(), read_text(path).unwrap_or_default()))
+        .collect()
 }
 
 /// `fctl cannot read its ./data/postgres`

@@ -7,7 +7,8 @@ use crate::config::dockerfile::BuiltImage;
 use crate::config::manifest::{DerivedImage, JobFault, SubmitCommand, contains_any, file_name};
 use crate::io::ConfigFile;
 
-/// Common modules with their packages. Neither PyFlink nor one of these packages depends on any of them.
+/// Common modules with their packages. Neither PyFlink nor one of these packages depends on any of
+/// them.
 const PACKAGES: [(&str, &str); 10] = [
     ("boto3", "boto3"),
     ("cassandra", "cassandra-driver"),
@@ -39,8 +40,11 @@ const NEUTRAL_ARGUMENTS: [&str; 13] = [
 ];
 
 /// Texts, in lower case, with which a file can give Python further modules.
-const PATH_TEXTS: [&str; 9] = [
+const PATH_TEXTS: [&str; 12] = [
     "-packages/",
+    "-pyclientexec",
+    "client.executable",
+    "client_executable",
     "-pyarch",
     "-pyfiles",
     "-pyfs",
@@ -79,7 +83,8 @@ pub(super) fn missing_packages(
         })
         .map(|(_, package)| package)
         .collect();
-    if packages.is_empty() || code.contains("install") || may_get_packages(file, client) {
+    if packages.is_empty() || code.contains("install") || may_get_packages(file, client, &packages)
+    {
         return None;
     }
 
@@ -99,7 +104,8 @@ fn imports(code: &str, module: &str) -> bool {
     })
 }
 
-/// The [`PACKAGES`] of an image. `None` if it can have a package whose dependencies fctl does not know.
+/// The [`PACKAGES`] of an image. `None` if it can have a package whose dependencies fctl does not
+/// know.
 fn installed_packages(image: &BuiltImage) -> Option<Vec<&'static str>> {
     let mut without_pip = image.clone();
     let calls: Vec<String> = without_pip
@@ -140,10 +146,11 @@ fn installed_packages(image: &BuiltImage) -> Option<Vec<&'static str>> {
 }
 
 /// True if an argument of the build, a volume or a command can add packages to the container.
-fn may_get_packages(file: &ConfigFile, client: &DescribedContainer) -> bool {
+fn may_get_packages(file: &ConfigFile, client: &DescribedContainer, packages: &[&str]) -> bool {
     let adds_packages = |line: &str| {
         contains_any(&line.to_lowercase(), &PATH_TEXTS)
-            || line.contains("exec") && line.contains("install")
+            || line.contains("install")
+                && (contains_any(line, &["exec", " -r ", " -t "]) || contains_any(line, packages))
     };
     let command = StartedCommand::of(client);
     let started = command

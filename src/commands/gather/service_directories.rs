@@ -5,8 +5,7 @@ use super::files_around::{is_created_by_docker, may_be_merged};
 use crate::config::dockerfile::GivenFile;
 use crate::config::manifest::{
     ContainerFault, DIRECTORY_OPTIONS, FaultKind, HA_DIRECTORY, LOCAL_DIRECTORIES, Role,
-    contains_any, first_local_directory, ha_path, is_local_or_temporary, path_of_file_uri,
-    turns_on_ha,
+    contains_any, first_local_directory, ha_path, is_host_directory, path_of_file_uri, turns_on_ha,
 };
 use crate::config::{Config, Entry};
 use crate::io::Bounds;
@@ -120,7 +119,7 @@ pub(super) fn directory_for_root(
         option: option.to_owned(),
         mount_path: volume.target.clone(),
         volume: volume.source.clone(),
-        is_host_directory: is_local_or_temporary(&volume.source),
+        is_host_directory: is_host_directory(&volume.source),
     })
 }
 
@@ -132,7 +131,7 @@ pub(super) fn root_volume_at<'a>(
 ) -> Option<&'a GivenFile> {
     volume_at(&container.volumes, path).filter(|volume| {
         container.root_volumes.contains(volume)
-            && (!is_local_or_temporary(&volume.source)
+            && (!is_host_directory(&volume.source)
                 || is_created_by_docker(&container.path, &volume.source, bounds))
     })
 }

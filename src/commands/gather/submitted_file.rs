@@ -17,7 +17,7 @@ use crate::config::dockerfile::BuiltImage;
 use crate::config::manifest::{
     FaultKind, JobClient, JobFault, SubmitCommand, artifact_of, contains_any, file_name,
 };
-use crate::flink::job_source::{added_jars, without_comments};
+use crate::flink::job_source::{added_jars, outside_conditions, without_comments};
 use crate::io::ConfigFile;
 use std::path::{Path, PathBuf};
 
@@ -99,8 +99,10 @@ pub(super) fn hidden_jar(
         .any(|target| Path::new(&path).starts_with(target) && target.starts_with(&volume.target));
     let provides_on_host = |line: &str| {
         contains_any(
-            line,
-            &["cp ", "gradle ", "gradlew ", "mvn ", "mvnw ", "sbt "],
+            &line.to_lowercase(),
+            &[
+                "cp ", "gradle ", "gradle)", "gradlew", "mvn ", "mvn)", "mvnw", "sbt ",
+            ],
         ) && !["COPY ", "FROM ", "RUN "]
             .iter()
             .any(|start| line.starts_with(start))
@@ -124,9 +126,8 @@ pub(super) fn missing_added_jar(
     job: &SubmitCommand,
 ) -> Option<JobFault> {
     let job_path = job.job_file().filter(|_| job.starts_python())?;
-    let code = without_comments(&read_text(
-        &project_file(container, job_path, &file.bounds)?.host_path,
-    )?);
+    let text = read_text(&project_file(container, job_path, &file.bounds)?.host_path)?;
+    let code = without_comments(&outside_conditions(&text));
 
     let source = added_jars(&code).into_iter().find_map(|path| {
         let on_host = absent_mounted_file(container, path)?;

@@ -8,7 +8,7 @@ use super::kustomize;
 use super::listed_file::is_listed;
 use super::old_job::{keep_defaults, old_job_fault};
 use super::project_accounts::ProjectAccounts;
-use super::project_files::ProjectFiles;
+use super::project_files::{ProjectFiles, with_texts};
 use super::project_image::base_image;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage};
@@ -245,8 +245,11 @@ impl Project {
                     .any(|e| extension == *e)
         };
 
+        // Repositories for GitOps have many small files, so only their size is limited.
+        let listing = ProjectFiles::below(directory);
+        let paths = listing.select_at_most(usize::MAX, is_wanted)?;
         Some(Self {
-            files: ProjectFiles::below(directory).texts(is_wanted)?,
+            files: with_texts(paths),
             root: directory.to_owned(),
             accounts: OnceLock::new(),
             images: OnceLock::new(),

@@ -199,7 +199,7 @@ pub use unpacked_image::is_unpacked_flink;
 pub use unread_variables::names_of_size;
 pub use unwritable_directory::{
     HA_DIRECTORY, LOCAL_DIRECTORIES, first_local_directory, ha_path, is_host_directory,
-    is_local_or_temporary, is_only_for_root,
+    is_only_for_root,
 };
 pub use workload_fault::{AddressMistake, PodFault, SecurityFault, WorkloadFault};
 

@@ -70,15 +70,6 @@ pub fn is_host_directory(source: &str) -> bool {
     source.starts_with("./") || source.starts_with("../")
 }
 
-/// True for a directory of the host that a new machine lacks, unless the project creates it. An
-/// administrator can have prepared any absolute path outside of `/tmp`.
-pub fn is_local_or_temporary(source: &str) -> bool {
-    let is_temporary = source.trim_end_matches('/').starts_with("/tmp/")
-        && !source.contains('$')
-        && !source.contains("..");
-    is_host_directory(source) || is_temporary
-}
-
 /// A volume that Docker creates for root, unless it exists. `None` for another one. `other_volumes` are
 /// those that another program may prepare.
 pub(super) fn root_volume(
@@ -88,8 +79,17 @@ pub(super) fn root_volume(
     let mount_path = volume.path.trim_end_matches('/');
     let source = volume.source.as_deref()?;
     let is_named = !source.contains(['/', '.', '~', '$', '\\']);
-    let is_for_root = is_local_or_temporary(source) || is_named && !WRITABLE.contains(&mount_path);
-    (is_for_root && !other_volumes.contains(source)).then(|| GivenFile {
+    let is_for_root = is_host_directory(source) || is_named && !WRITABLE.contains(&mount_path);
+
+    // Many programs mount the whole checkout only to read it.
+    let parents = source
+        .match_indices('/')
+        .map(|(end, _)| &source[..end])
+        .filter(|parent| !parent.ends_with('.'));
+    let may_be_prepared = parents
+        .chain([source])
+        .any(|path| other_volumes.contains(path));
+    (is_for_root && !may_be_prepared).then(|| GivenFile {
         source: source.to_owned(),
         target: mount_path.to_owned(),
         is_read_only: false,
@@ -129,7 +129,7 @@ pub(super) fn unwritable_directory(
         let kind = FaultKind::UnwritableDirectory {
             option: option.to_owned(),
             mount_path: volume.target,
-            is_host_directory: is_local_or_temporary(&volume.source),
+            is_host_directory: is_host_directory(&volume.source),
             volume: volume.source,
         };
         let place = option_place(configured, option).unwrap_or_else(|| container.start_place());
