@@ -1,8 +1,9 @@
 //! The machine formats: committed output for one realistic file, and schemas for every fixture.
 
-use crate::support::{fctl, files_below, root, strict_report_schema};
+use crate::support::{copy_of_fixtures, fctl, files_below, root, strict_report_schema};
 use expect_test::expect_file;
 use serde_json::Value;
+use tempfile::TempDir;
 
 const ORDERS: [&str; 4] = [
     "validate",
@@ -96,9 +97,9 @@ pub(crate) fn assert_report_fits(report: &Value) {
     assert_valid(&report_validator(), report, "the report");
 }
 
-/// Every configuration under `fixtures`.
-fn fixtures() -> Vec<String> {
-    let files = files_below(&root().join("fixtures")).into_iter();
+/// Every configuration in a copy of `fixtures`.
+fn fixtures(copy: &TempDir) -> Vec<String> {
+    let files = files_below(&copy.path().join("fixtures")).into_iter();
     let paths: Vec<String> = files
         .filter(|p| p.extension().is_some_and(|e| e == "yaml"))
         .map(|p| p.display().to_string())
@@ -115,7 +116,9 @@ fn json_of_every_fixture_fits_the_schema() {
         "--format".to_owned(),
         "json".to_owned(),
     ];
-    args.extend(fixtures());
+    let copy = copy_of_fixtures();
+    args.extend(fixtures(&copy));
+
     assert_valid(&validator, &fctl(&args).run().json(), "validate");
     args[0] = "config".to_owned();
     args.insert(1, "show".to_owned());
@@ -134,8 +137,10 @@ fn scenarios_of_every_fixture_fit_the_schema() {
         &["--deployment", "kubernetes"],
         &["--deployment", "local"],
     ];
+    let copy = copy_of_fixtures();
+
     let mut judged = 0;
-    for (index, path) in fixtures().iter().enumerate() {
+    for (index, path) in fixtures(&copy).iter().enumerate() {
         let extra = deployments[index % deployments.len()];
         let args = ["recovery", "scenarios", "--format", "json", path];
         let run = fctl(args.into_iter().chain(extra.iter().copied())).run();
@@ -189,7 +194,9 @@ fn sarif_of_every_fixture_fits_the_official_schema() {
         "--format".to_owned(),
         "sarif".to_owned(),
     ];
-    args.extend(fixtures());
+    let copy = copy_of_fixtures();
+    args.extend(fixtures(&copy));
+
     let log = fctl(&args).run().json();
     assert_valid(&validator, &log, "sarif");
     let results = log["runs"][0]["results"].as_array().expect("results");
@@ -259,7 +266,9 @@ fn no_format_shows_a_secret() {
         "--fail-on".to_owned(),
         "never".to_owned(),
     ];
-    args.extend(fixtures());
+    let copy = copy_of_fixtures();
+    args.extend(fixtures(&copy));
+
     for format in [
         "text", "concise", "json", "sarif", "github", "gitlab", "junit",
     ] {

@@ -1,7 +1,7 @@
 //! Every rule about configurations fires in the releases that it claims, and in no other.
 
 use crate::rules::{Case, cases};
-use crate::support::{fctl, root};
+use crate::support::{copy_of_fixtures, fctl};
 use fctl::flink::version::{ALL, Version};
 use fctl::rules::list::RULES;
 use fctl::rules::{Check, Rule};
@@ -89,10 +89,11 @@ fn sentence(releases: &[Version]) -> String {
 
 #[test]
 fn every_rule_fires_in_the_releases_that_it_claims() {
+    let copy = copy_of_fixtures();
     let judged = |rule: &&&Rule| matches!(rule.check, Check::Config(_) | Check::Findings(_));
     let with_cases = |rule: &&'static Rule| {
         let dir = format!("fixtures/rules/{}-{}", rule.id, rule.name);
-        (*rule, cases(&root().join(dir)))
+        (*rule, cases(&copy.path().join(dir)))
     };
     let all: Vec<_> = RULES.iter().filter(judged).map(with_cases).collect();
     let fired = std::thread::scope(|scope| {

@@ -1,6 +1,6 @@
 //! Walks `fixtures/rules`: every rule has bad and good cases, and says what the committed `.out` files say.
 
-use crate::support::{fctl, root};
+use crate::support::{copy_of_fixtures, fctl, root};
 use expect_test::expect_file;
 use fctl::rules::list::RULES;
 use std::path::{Path, PathBuf};
@@ -47,7 +47,7 @@ pub(crate) fn cases(dir: &Path) -> Vec<Case> {
         .collect()
 }
 
-fn check(rule: &str, dir: &Path, case: &Case) {
+fn check(rule: &str, dir: &Path, case: &Case, copy: &Path) {
     let relative = case
         .path
         .strip_prefix(root())
@@ -69,7 +69,7 @@ fn check(rule: &str, dir: &Path, case: &Case) {
     if !live {
         args.push(relative.to_owned());
     }
-    let run = fctl(&args).run();
+    let run = fctl(&args).dir(copy).run();
     let expected = dir.join(format!("{}.out", case.name));
     let shown = format!(
         "$ fctl {}\n{}{}exit {}\n",
@@ -81,7 +81,7 @@ fn check(rule: &str, dir: &Path, case: &Case) {
     expect_file![expected].assert_eq(&shown);
 
     args.extend(["--format".to_owned(), "json".to_owned()]);
-    let found = fctl(&args).run().rules();
+    let found = fctl(&args).dir(copy).run().rules();
     let bad = case.is_bad();
     assert!(
         bad || case.name.starts_with("good"),
@@ -98,6 +98,7 @@ fn check(rule: &str, dir: &Path, case: &Case) {
 
 #[test]
 fn every_rule_has_bad_and_good_cases_and_says_what_was_reviewed() {
+    let copy = copy_of_fixtures();
     for rule in RULES {
         let dir = root()
             .join("fixtures/rules")
@@ -115,7 +116,7 @@ fn every_rule_has_bad_and_good_cases_and_says_what_was_reviewed() {
             );
         }
         for case in &cases {
-            check(rule.id, &dir, case);
+            check(rule.id, &dir, case, copy.path());
         }
     }
 }
@@ -199,8 +200,10 @@ fn clean_configurations_have_no_finding() {
 
 #[test]
 fn every_good_case_says_what_flink_loads() {
+    let copy = copy_of_fixtures();
+
     // A good case that Flink would refuse proves nothing.
-    for path in crate::support::files_below(&root().join("fixtures/rules")) {
+    for path in crate::support::files_below(&copy.path().join("fixtures/rules")) {
         let name = path.file_name().and_then(|n| n.to_str()).expect("UTF-8");
         if name.starts_with("good") && name.ends_with(".yaml") {
             let stem = name.strip_suffix(".yaml").expect("yaml");

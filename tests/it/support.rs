@@ -228,3 +228,17 @@ fn close_objects(schema: &mut serde_json::Value) {
         _ => {}
     }
 }
+
+/// A directory with a copy of `fixtures`, for tests with many runs. Inside of this repository, fctl
+/// searches all of it for jobs, which takes most of the time of a run.
+pub(crate) fn copy_of_fixtures() -> tempfile::TempDir {
+    let copy = tempfile::tempdir().expect("a directory");
+    for file in files_below(&root().join("fixtures")) {
+        let target = copy
+            .path()
+            .join(file.strip_prefix(root()).expect("below the root"));
+        std::fs::create_dir_all(target.parent().expect("a parent")).expect("a directory");
+        std::fs::copy(&file, target).expect("a copy");
+    }
+    copy
+}
