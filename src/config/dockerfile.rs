@@ -413,7 +413,7 @@ fn distribution_version(text: &str) -> Option<String> {
 }
 
 /// The instructions, each in one line. Comments and the texts behind `<<` are left out.
-fn joined_lines(text: &str) -> Vec<String> {
+pub fn joined_lines(text: &str) -> Vec<String> {
     let mut joined = Vec::new();
     let mut current = String::new();
     let mut end_word: Option<String> = None;

@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
 Whether `kubernetes.namespace` is set if a manifest starts a JobManager with Kubernetes HA, and names another namespace than
 `default` in its `metadata`. The rule is silent for a FlinkDeployment, where the operator sets the option, and if the
 manifests do not show all options of the JobManager. It is an info if the repository has a ClusterRoleBinding that names Flink,
-for `edit`, `admin`, `cluster-admin` or a role in the same file that can update ConfigMaps.
+for `edit`, `admin`, `cluster-admin` or a role in the same file that can get, watch, create and update ConfigMaps.
 
 ## Why it matters
 Flink does not use the namespace of its pod. It keeps the leader and the checkpoint pointers in ConfigMaps of the namespace

@@ -30,9 +30,12 @@ The commands of containers with an image of the Flink project, and of services w
 - A service with a command such as `jobmanager`, whose entry point only runs `tail -f /dev/null` or `sleep infinity`. This is a
   warning, because people can start Flink in the container later.
 - `apt-get` in the `command` of a compose file. From Flink 1.13 on, the start script runs each command as the user `flink`.
+  From 2.2 on, an `entrypoint` has that user, too, unless the service sets `user`.
+- `chown` for a named volume in such a command. The rule is silent if another service or a script can change the volume's owner.
 - `standalone-job` in a compose file, if the service mounts nothing into `usrlib` or `lib`, and names no jar.
 - A directory beside a compose file that is mounted at `/opt/flink/lib`, and has jars, but none of Flink's own, or that the
-  Git repository does not have. The rule is silent if `.gitignore` hides jars, or if a script can copy Flink's jars there.
+  Git repository does not have. The rule is silent if a script can copy Flink's jars there. It is also silent if `.gitignore`
+  hides jars, unless the scripts only download named jars into the directory.
   With `env_file` or an image of somebody else, the finding is a warning.
 - An `emptyDir` at `/opt/flink/lib` of a pod, if its init containers only download single jars with an image such as `busybox`,
   or only copy other files. If the pod calls `jobmanager.sh` or `taskmanager.sh` itself, the finding is a warning, with any image.
@@ -95,13 +98,6 @@ fn texts_of(kind: &FaultKind) -> Option<(String, &str, &'static str)> {
             let (reason, help) = script_reason_and_help(*cause);
             (format!("{script} {reason}: the container does not start"), help, "the same script")
         }
-        FaultKind::NeedsRoot { command } => (
-            format!(
-                "`{command}` needs root, but the image runs it as the user flink: the container exits at once"
-            ),
-            "install the packages in a Dockerfile; `user: root` does not help before Flink 2.2",
-            "the same command",
-        ),
         FaultKind::IdleEntrypoint => (
             "the entry point only waits, and ignores the command: this service starts no process of Flink".to_owned(),
             "use the start script of Flink's image here: remove the other entry point from the Dockerfile or the service",
@@ -127,10 +123,29 @@ fn texts_of(kind: &FaultKind) -> Option<(String, &str, &'static str)> {
         FaultKind::NothingRuns { command, help } => {
             (command_text(command), help.as_str(), "the same command")
         }
-        _ => return None,
+        _ => return missing_root_texts(kind),
     };
 
     Some(texts)
+}
+
+fn missing_root_texts(kind: &FaultKind) -> Option<(String, &str, &'static str)> {
+    let (message, help) = match kind {
+        FaultKind::NeedsRoot { command } => (
+            format!(
+                "`{command}` needs root, but the image runs it as the user flink: the container exits at once"
+            ),
+            "install the packages in a Dockerfile, after `USER root`; `user: root` does not help before Flink 2.2",
+        ),
+        FaultKind::ChownWithoutRoot { volume } => (
+            format!(
+                "Docker creates the volume `{volume}` for root, and the image runs `chown` as the user flink: the container exits at once"
+            ),
+            "move the `chown` to the `entrypoint` of another service with this volume and `user: root`, and wait for it with `depends_on` and `condition: service_completed_successfully`",
+        ),
+        _ => return None,
+    };
+    Some((message, help, "the same command"))
 }
 
 /// A fault is a warning if another checkout or another image can be without it, or if people can

@@ -43,11 +43,14 @@ The last stage of each Dockerfile that you name, or that `--recursive` finds:
 - It gets only the `-sources.jar` or `-javadoc.jar` of a connector.
 - Its base is `python`, it installs no Java, and its command is a copied script that creates an environment of PyFlink.
   The script can also be one that a service with this Dockerfile mounts or starts.
+- It starts such a script on Flink 1.17 to 2.2, and installs `apache-flink` and all other packages without a version.
+  PyFlink 2.3 cannot create a local environment with older jars.
 - It copies a file or directory that the Git repository neither has nor mentions. Only `--recursive` checks this. If a compose file
   builds the Dockerfile, MA020 checks the copies.
 
 The rule does not check a Dockerfile with `{{`, or with an `ARG` that has no default. A search also leaves out names such as
-`Dockerfile.old` and `draft/Dockerfile`, and each Dockerfile with `ARG` if the project gives any build an argument.
+`Dockerfile.old` and `draft/Dockerfile`. If the project gives any build an argument, a Dockerfile with `ARG` is only checked for a
+deleted base, a replaced release of Flink and a connector that does not exist. The base or the address must not use an `ARG`.
 An `ARG` for the id of a user or group, such as `DOCKER_GID`, does not count.
 
 In a search, the findings of an unused Dockerfile are infos. A Dockerfile counts as unused if a compose file beside or above it builds
@@ -160,6 +163,10 @@ fn step_message_and_help(fault: &StepFault) -> (String, String) {
         StepFault::JarWithoutClasses(ending) => (
             format!("a `{ending}` has no compiled classes: jobs cannot use this connector"),
             "use the jar whose name ends with the version, in a version for the Flink of the image",
+        ),
+        StepFault::NewerPyflink { release } => return (
+            format!("pip installs the newest PyFlink, and `python` runs it with the image's jars of Flink {release}: the job does not start"),
+            format!("install `apache-flink=={release}{}`", if release.matches('.').count() < 2 { ".*" } else { "" }),
         ),
         StepFault::MissingJava => (
             "the image starts a PyFlink job, but has no Java: PyFlink cannot start its JVM".to_owned(),

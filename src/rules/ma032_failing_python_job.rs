@@ -7,6 +7,8 @@ use crate::config::manifest::{
 };
 use crate::flink::version::ALL;
 use crate::report::Severity;
+use std::cell::LazyCell;
+use std::collections::HashSet;
 
 pub(super) static RULE: Rule = Rule {
     id: "MA032",
@@ -42,6 +44,9 @@ fctl does not run the file, follows no value into another file, and does not che
 first 5,000 statements, 1,000 words and signs of each, 200 imported names, 1,000 calls, 50 sources, sinks and windows, and 50 methods.
 An info names a file that has more. A search leaves out tests, old copies, installed packages and files above 512 KiB.
 
+If several imports or calls of a file exist only in the same range of versions, the first is a warning, and the others are infos.
+In a file with an ignore comment, all are warnings.
+
 ## Why it matters
 The cluster starts, but the job fails: when it is submitted, or at its first record. A change of the Flink version can cause this
 without any change of the job. With a lost assigner or without watermarks, the job can run and give wrong results, or none.
@@ -63,11 +68,21 @@ The window without watermarks was tried with generated data instead of Kafka.",
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let mut reported_versions = HashSet::new();
+    // A comment can hide the first finding, so the others must stay warnings.
+    let has_comment = LazyCell::new(|| subject.source.text.contains("fctl:"));
+
     for fault in &subject.target.started.faults {
         if let FaultKind::Python(python) = &fault.kind {
             let (message, help) = texts(python);
             let severity = match python {
                 PythonFault::UnknownVersion | PythonFault::TooLong => Severity::Info,
+                _ if needed_versions(python).is_some_and(|versions| {
+                    !reported_versions.insert(versions) && !*has_comment
+                }) =>
+                {
+                    Severity::Info
+                }
                 _ => Severity::Warning,
             };
             findings
@@ -75,6 +90,20 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 .also(fault.other_places.iter().copied(), "the same here")
                 .help(help);
         }
+    }
+}
+
+/// `1.16 to 2.3`, if the help asks for another version of PyFlink.
+fn needed_versions(fault: &PythonFault) -> Option<&str> {
+    match fault {
+        PythonFault::FailingImport(import) if import.other_module.is_none() => {
+            import.available.as_deref()
+        }
+        PythonFault::WrongCall(call) => match &call.mistake {
+            CallMistake::OtherVersion { available, .. } => Some(available),
+            _ => None,
+        },
+        _ => None,
     }
 }
 

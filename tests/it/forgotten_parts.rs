@@ -1,5 +1,6 @@
 //! Containers without a command, and with a configuration under the wrong name.
 
+use crate::given_files::{repository, validate};
 use crate::hidden_faults::{cluster, in_compose, with_options};
 use crate::plain_pods::findings;
 use expect_test::expect;
@@ -33,7 +34,7 @@ fn no_service_has_a_command() {
 fn a_dockerfile_copies_the_configuration_under_another_name() {
     expect![[r#"
         error CF013: this file has no effect: Dockerfile copies it to `/opt/flink/conf/flink-conf.yml`, but Flink reads no file with this name
-          mount it at `/opt/flink/conf/flink-conf.yaml`; do not give it to the container at the old path"#]].assert_eq(&findings(&[CONFIG, ("Dockerfile", DOCKERFILE)]));
+          copy it to `/opt/flink/conf/flink-conf.yaml`; do not give it to the container at the old path"#]].assert_eq(&findings(&[CONFIG, ("Dockerfile", DOCKERFILE)]));
 
     for dockerfile in [
         DOCKERFILE.replace("conf.yml", "conf.yaml"),
@@ -54,4 +55,12 @@ fn a_service_mounts_the_configuration_under_another_name() {
           set JOB_MANAGER_RPC_ADDRESS to jobmanager in the containers of JobManager and TaskManagers
         error CF013: this file has no effect: compose.yaml mounts it at `/opt/flink/conf/flink-conf.yml`, but Flink reads no file with this name
           mount it at `/opt/flink/conf/flink-conf.yaml`; do not give it to the container at the old path"#]].assert_eq(&findings(&[CONFIG, ("compose.yaml", &compose)]));
+}
+
+#[test]
+fn a_search_lists_a_service_with_a_whole_cluster() {
+    let compose = "services:\n  flink:\n    image: flink:2.0\n    command: [sh, -c, 'start-cluster.sh && sleep infinity']\n";
+    let directory = repository(&[("compose.yaml", compose)]);
+    let report = validate(directory.path(), &["--recursive", "."]).json();
+    assert_eq!(report["data"][0]["flink_version"], "2.0");
 }

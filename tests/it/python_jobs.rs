@@ -278,10 +278,12 @@ fn a_report_hides_texts_and_obeys_ignore_comments() {
 
 #[test]
 fn a_job_that_ends_anywhere_is_read() {
-    for mistake in &MISTAKES {
+    for (index, mistake) in MISTAKES.iter().enumerate() {
         let [wrong, _] = mistake.jobs();
         let text = wrong.replace("words", "wörter");
-        let counts = text.char_indices().map(|(end, _)| {
+        // All jobs have the same beginning, so one of them is enough to cut it.
+        let skipped = if index == 0 { 0 } else { START.len() };
+        let counts = text.char_indices().skip(skipped).map(|(end, _)| {
             fctl::flink::job_file::JobLanguage::Python
                 .find_faults(&text[..end], &fctl::flink::version::ALL)
                 .len()
@@ -489,4 +491,19 @@ fn the_topic_of_a_sink_belongs_to_its_serializer() {
         check_with(job, &[("requirements.txt", "apache-flink==1.17.2")])
             .contains("`set_record_serializer`")
     );
+}
+
+#[test]
+fn one_missing_version_is_one_warning() {
+    let job = "from pyflink.datastream.connectors.kafka import KafkaSource\nfrom pyflink.datastream.output_tag import OutputTag\n";
+    let files = [
+        ("job.py", job),
+        ("requirements.txt", "apache-flink==1.14.6\n"),
+    ];
+    expect![[r#"
+        warning MA032: PyFlink 1.14 has no `KafkaSource` in `pyflink.datastream.connectors.kafka`: the import fails
+          rewrite the job without it, or use a PyFlink that has it (1.16 to 2.3); if you already do, name that version with --flink-version"#]].assert_eq(&crate::plain_pods::findings(&files));
+
+    let ignored = job.replacen('\n', "  # fctl: ignore[MA032]\n", 1);
+    assert!(crate::plain_pods::findings(&[("job.py", &ignored), files[1]]).contains("`OutputTag`"));
 }

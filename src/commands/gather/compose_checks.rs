@@ -12,6 +12,7 @@ use super::files_around::{
 use super::hidden_defaults::hidden_defaults;
 use super::hidden_jars::lacks_flink_jars;
 use super::idle_entrypoint::idle_entrypoint;
+use super::inherited_fault::is_based_on_flink;
 use super::job_checks::find_job_fault;
 use super::job_code::JobCode;
 use super::job_directory::job_directory_fault;
@@ -21,7 +22,7 @@ use super::missing_paths::{is_missing_context, is_missing_file};
 use super::own_start::own_start_fault;
 use super::project_files::root_above;
 use super::readers::{ServiceFile, find_service};
-use super::replaced_script::{add_replaced_scripts, dockerfile_program};
+use super::replaced_script::add_replaced_scripts;
 use super::s3_server::missing_s3_option;
 use super::scaled_service::scaling_fault;
 use super::service_directories::unwritable_directories;
@@ -32,8 +33,8 @@ use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
 use crate::config::manifest::{
     ConfigSource, ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault,
-    ImageMaker, ImageVersion, JobFault, Manifest, Refusal, Role, contains_any, file_name,
-    merge_same, names_of_size,
+    ImageMaker, JobFault, Manifest, Refusal, Role, contains_any, file_name, merge_same,
+    names_of_size,
 };
 use crate::flink::Version;
 use crate::flink::options::INTERVAL;
@@ -83,6 +84,29 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         let was_only_for_faults = had_faults && inner.started.faults.is_empty() && is_empty(inner);
         !was_only_for_faults || is_listed(text.file)
     });
+    remove_repeated_volume(manifest);
+}
+
+/// The help for an unwritable volume also solves a failing `chown` of that volume.
+fn remove_repeated_volume(manifest: &mut Manifest) {
+    let faults = manifest
+        .inner
+        .iter()
+        .flat_map(|inner| &inner.started.faults);
+    let solved = faults.filter_map(|fault| match &fault.kind {
+        FaultKind::UnwritableDirectory { volume, .. } => Some(FaultKind::ChownWithoutRoot {
+            volume: volume.clone(),
+        }),
+        _ => None,
+    });
+    let solved: Vec<_> = solved.collect();
+
+    for inner in &mut manifest.inner {
+        inner
+            .started
+            .faults
+            .retain(|fault| !solved.contains(&fault.kind));
+    }
 }
 
 /// The images of a compose file that the repository builds in another file.
@@ -110,7 +134,7 @@ fn has_compose_name(path: &str) -> bool {
 
 /// True for the file that `docker compose up` reads in a repository, if no other file can give
 /// its services a command.
-fn is_main_file(file: &ConfigFile, path: &Path) -> bool {
+fn is_only_compose_file(file: &ConfigFile, path: &Path) -> bool {
     let bounds = &file.bounds;
     path.file_stem()
         .is_some_and(|stem| stem == "compose" || stem == "docker-compose")
@@ -167,7 +191,12 @@ fn is_confirmed(
         FaultKind::StrategyOfTaskManager { .. } => {
             path.is_some_and(|path| !has_client_with_strategy(path, bounds)) && !is_merged()
         }
-        FaultKind::NoCommands => path.is_some_and(|path| is_main_file(file, path)),
+        FaultKind::ChownWithoutRoot { .. } => {
+            path.is_some_and(|path| {
+                !any_file_around(path, bounds, is_script, |text| text.contains("chown "))
+            }) && !is_merged()
+        }
+        FaultKind::NoCommands => path.is_some_and(|path| is_only_compose_file(file, path)),
         FaultKind::NoTaskManager => path.is_some_and(|path| !may_get_task_manager(path, bounds)),
         FaultKind::HiddenJars { directory, .. } => {
             path.is_some_and(|path| lacks_flink_jars(path, directory, bounds))
@@ -175,24 +204,33 @@ fn is_confirmed(
         FaultKind::UnknownHost { .. } | FaultKind::SeparateNetworks { .. } => {
             path.is_some() && !is_merged()
         }
-        FaultKind::NoAddress { service: Some(_) }
-        | FaultKind::RefusedFile(
-            Refusal::WrongType { .. } | Refusal::SharedPort { .. } | Refusal::ScaledName { .. },
-        )
-        | FaultKind::NameOnHost { .. }
-        | FaultKind::NoJobJar
-        | FaultKind::UnreadAddress
-        | FaultKind::JobManagerAsEntrypoint
-        | FaultKind::MovedBitnamiImage
-        | FaultKind::UncheckedJobs { .. }
-        | FaultKind::WrongContainer { .. }
-        | FaultKind::MissingAgent { .. }
-        | FaultKind::ClientWithoutAddress { .. }
-        | FaultKind::NamelessJobManager { .. }
-        | FaultKind::UnusableAddress(_)
-        | FaultKind::UnknownService { .. } => !is_merged(),
+        kind if can_be_overridden(kind) => !is_merged(),
         _ => !path.is_some_and(|path| repeats_file(file, path, fault)),
     }
+}
+
+/// True for a fault that holds unless Compose merges the file with another one.
+const fn can_be_overridden(kind: &FaultKind) -> bool {
+    matches!(
+        kind,
+        FaultKind::NoAddress { service: Some(_) }
+            | FaultKind::RefusedFile(
+                Refusal::WrongType { .. } | Refusal::SharedPort { .. } | Refusal::ScaledName { .. },
+            )
+            | FaultKind::NameOnHost { .. }
+            | FaultKind::NoJobJar
+            | FaultKind::NeedsRoot { .. }
+            | FaultKind::UnreadAddress
+            | FaultKind::JobManagerAsEntrypoint
+            | FaultKind::MovedBitnamiImage
+            | FaultKind::UncheckedJobs { .. }
+            | FaultKind::WrongContainer { .. }
+            | FaultKind::MissingAgent { .. }
+            | FaultKind::ClientWithoutAddress { .. }
+            | FaultKind::NamelessJobManager { .. }
+            | FaultKind::UnusableAddress(_)
+            | FaultKind::UnknownService { .. }
+    )
 }
 
 /// From Flink 1.15 on, the images have `rest.address: 0.0.0.0`. Clients then ignore `jobmanager.rpc.address`.
@@ -464,95 +502,6 @@ fn mentions_task_manager(text: &str) -> bool {
         rests
             .any(|rest| !rest.starts_with('.') || rest.starts_with(".sh") || rest.starts_with(".y"))
     })
-}
-
-/// True if a service builds its image from one of the Flink project, and keeps what a fault depends on.
-fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultKind) -> bool {
-    let Some(container) = find_service(file, service) else {
-        return false;
-    };
-    let derived = container.built_image.as_ref().and_then(DerivedImage::of);
-    match fault {
-        FaultKind::UnknownHost {
-            is_address_of_both: true,
-            ..
-        } => {
-            // A copied file belongs to root.
-            let can_write = container.config_files.is_empty()
-                || container.user.starts_as_root(container.image.as_ref());
-            return can_write && derived.is_some_and(DerivedImage::applies_variables);
-        }
-        FaultKind::NoAddress { .. }
-        | FaultKind::ClientWithoutAddress { .. }
-        | FaultKind::NamelessJobManager { .. }
-        | FaultKind::UnknownService { .. }
-        | FaultKind::UnusableAddress(_)
-        | FaultKind::UnknownHost { .. } => {
-            return derived.is_some_and(DerivedImage::keeps_address);
-        }
-        FaultKind::ClientWithoutInterval { .. } => {
-            return derived.is_some_and(DerivedImage::keeps_configuration);
-        }
-        FaultKind::NothingRuns { command, .. } if command.is_empty() => {
-            return derived.is_some_and(DerivedImage::has_no_command);
-        }
-        FaultKind::NothingRuns { .. } | FaultKind::ActionAsAddress { .. } => {
-            return derived.is_some_and(DerivedImage::keeps_programs);
-        }
-        FaultKind::HiddenJars { .. } => {
-            let copying_texts = ["flink-dist", "FLINK_LIB_DIR", "cp ", "ln ", "rsync"];
-            let mut steps = container.built_image.iter().flat_map(|image| &image.steps);
-            return !steps.any(|step| step.contains("FLINK_LIB_DIR"))
-                && (derived.is_some_and(DerivedImage::keeps_start_script)
-                    || dockerfile_program(file, &container, &copying_texts).is_some());
-        }
-        _ => {}
-    }
-
-    is_kept_by_dockerfile(&container, fault)
-}
-
-/// True if a Dockerfile is based on Flink's image, keeps its start script, and does not solve the fault.
-fn is_kept_by_dockerfile(container: &DescribedContainer, fault: &FaultKind) -> bool {
-    let image = container.image.as_ref();
-    let is_official = image.is_some_and(|image| image.is_official);
-    let dockerfile = container.dockerfile.as_deref().and_then(read_text);
-    let Some(dockerfile) = dockerfile.filter(|_| is_official) else {
-        return false;
-    };
-
-    // A Dockerfile can repeat the entry point of its base, or copy another script to that place.
-    let others = dockerfile.replace("ENTRYPOINT [\"/docker-entrypoint.sh\"]", "");
-    let has_own_script = others.contains("ENTRYPOINT")
-        || others.len() < dockerfile.len() && others.contains("docker-entrypoint");
-    let is_solved_in_image = match fault {
-        // The metaspace is only a part of the process.
-        FaultKind::SmallLimit { .. } => {
-            !container.config_files.is_empty()
-                || dockerfile.replace("metaspace.size", "").contains(".size")
-        }
-        FaultKind::UnwritableDirectory { .. } | FaultKind::NeedsRoot { .. }
-            if container.user.may_stay_root(image) =>
-        {
-            true
-        }
-        // A new volume gets the owner of the directory that the image has at its place.
-        FaultKind::UnwritableDirectory {
-            mount_path,
-            is_host_directory: false,
-            ..
-        } => {
-            let name = mount_path.rsplit('/').next().unwrap_or(mount_path);
-            dockerfile.contains(name)
-        }
-        FaultKind::NeedsRoot { .. } => !image.is_some_and(ImageVersion::runs_commands_as_flink),
-        FaultKind::OldFileInImage { .. } => {
-            let version = container.version();
-            !container.writes_old_file || version.is_none_or(|(version, _)| version < Version::V2_0)
-        }
-        _ => false,
-    };
-    !has_own_script && !is_solved_in_image
 }
 
 /// True if another file may define a service, volume or network. `docker compose -f A -f B` merges

@@ -454,7 +454,7 @@ fn image_container(path: &Path, image: &BuiltImage, contexts: &[&Path]) -> Descr
 }
 
 /// True if the command of an image can give `flink-conf.yml` another name.
-fn may_move_files(image: &BuiltImage) -> bool {
+fn may_rename_config(image: &BuiltImage) -> bool {
     !DerivedImage::of(image).is_some_and(DerivedImage::has_no_command)
 }
 
@@ -539,7 +539,7 @@ fn sort_files(
     }
 
     let may_be_renamed = || {
-        built.is_some_and(may_move_files)
+        built.is_some_and(may_rename_config)
             || words
                 .iter()
                 .any(|word| contains_any(word, &[".py", ".sh", "yml"]))

@@ -1,9 +1,9 @@
 //! Checks a directory of the host that a service mounts over Flink's `lib`.
 
-use super::files_around::{any_file_around, is_never_created, is_script};
+use super::files_around::{any_file_around, files_around, is_never_created, is_script};
 use super::missing_paths::is_missing_file;
 use super::project_files::root_above;
-use crate::config::manifest::contains_any;
+use crate::config::manifest::{contains_any, file_name};
 use crate::io::Bounds;
 use std::path::Path;
 
@@ -42,7 +42,9 @@ pub(super) fn lacks_flink_jars(path: &Path, directory: &str, bounds: &Bounds) ->
     let is_ignore_file = |other: &Path| other.ends_with(".gitignore");
     let ignores_jars = |text: &str| text.contains(".jar") || text.contains(directory_name);
     let copies_jars = |text: &str| {
-        let copies_other = |line: &str| line.contains("flink/conf") || line.contains("flink/log");
+        let copies_other = |line: &str| {
+            line.contains("flink/conf") || line.contains("flink/log") || copies_into_container(line)
+        };
         let mut copies = text.lines().filter(|line| {
             contains_any(line, &["docker cp", "podman cp"])
                 || line.contains("docker run") && contains_any(line, &[" cp ", " tar "])
@@ -50,8 +52,9 @@ pub(super) fn lacks_flink_jars(path: &Path, directory: &str, bounds: &Bounds) ->
         contains_any(text, &["flink-dist", "-bin-scala"]) || !copies.all(copies_other)
     };
 
-    (has_jar || is_missing(path, directory.trim_end_matches('/'), bounds))
-        && !any_file_around(path, bounds, is_ignore_file, ignores_jars)
+    let shows_all_jars = (has_jar || is_missing(path, directory.trim_end_matches('/'), bounds))
+        && !any_file_around(path, bounds, is_ignore_file, ignores_jars);
+    (shows_all_jars || gets_only_single_jars(path, directory, bounds))
         && !any_file_around(path, bounds, is_script, copies_jars)
 }
 
@@ -73,4 +76,41 @@ fn is_missing(path: &Path, directory: &str, bounds: &Bounds) -> bool {
     !has_submodules
         && !contains_any(relative, &[".", "build", "dist"])
         && is_missing_file(path, directory, bounds)
+}
+
+/// True for `docker cp job.jar jobmanager:/tmp`.
+fn copies_into_container(line: &str) -> bool {
+    let words: Vec<&str> = line.split_whitespace().collect();
+    matches!(words[..], [_, "cp", _, target] if target.contains(":/") && !target.contains("/lib"))
+}
+
+/// True if the scripts around a compose file download named jars into a directory, and put nothing
+/// else there.
+fn gets_only_single_jars(path: &Path, directory: &str, bounds: &Bounds) -> bool {
+    const HARMLESS_STARTS: [&str; 4] = ["echo ", "ls ", "mkdir ", "rm "];
+
+    let name = file_name(directory.trim_end_matches('/'));
+    let scripts: String = files_around(path, bounds, is_script)
+        .map(|(_, text)| text + "\n")
+        .collect();
+    let mut uses = scripts
+        .split(['\n', '&', ';', '|'])
+        .map(str::trim)
+        .filter(|command| {
+            command.contains(name)
+                && !HARMLESS_STARTS
+                    .iter()
+                    .any(|start| command.starts_with(start))
+        })
+        .peekable();
+    root_above(path, bounds).is_some() && uses.peek().is_some() && uses.all(downloads_named_jar)
+}
+
+/// A variable in the name of a jar can stand for `dist`.
+fn downloads_named_jar(command: &str) -> bool {
+    let mut names = command.split([' ', '"', '\'']).map(file_name);
+    matches!(names.next(), Some("curl" | "wget"))
+        && names.any(|name| {
+            name.ends_with(".jar") && (!name.contains(['$', '*']) || name.contains("connector"))
+        })
 }

@@ -1,6 +1,6 @@
 //! Decides whether a compose file without options appears in a report.
 
-use super::containers::services_of;
+use super::containers::{DescribedContainer, services_of};
 use crate::io::ConfigFile;
 
 /// True if a search lists a compose file without options and faults: it starts Flink, and has no
@@ -16,6 +16,13 @@ pub(super) fn is_listed(file: &ConfigFile) -> bool {
         .iter()
         .flat_map(|service| service.config_files.iter().chain(&service.misplaced_files));
     // A copied directory need not have a configuration.
-    services.iter().any(|service| service.role.is_some())
+    services
+        .iter()
+        .any(|service| service.role.is_some() || starts_whole_cluster(service))
         && files.all(|file| file.is_copy && !file.host_path.exists())
+}
+
+fn starts_whole_cluster(service: &DescribedContainer) -> bool {
+    let mut words = service.variables.command.iter();
+    service.has_official_image && words.any(|word| word.contains("start-cluster.sh"))
 }

@@ -90,12 +90,18 @@ fn mount_or_variable_text(
         return advice;
     }
 
+    // A Dockerfile without a compose file cannot mount anything.
+    let (verb, preposition) = if container.service.is_empty() {
+        ("copy", "to")
+    } else {
+        ("mount", "at")
+    };
     if config_names(version).contains(&name) {
-        return format!("mount it at `/opt/flink/conf/{name}`");
+        return format!("{verb} it {preposition} `/opt/flink/conf/{name}`");
     }
     let read_name = config_names(version)[0];
     format!(
-        "write its options into a `{read_name}`, which Flink {version} reads, and mount that at `/opt/flink/conf/{read_name}`"
+        "write its options into a `{read_name}`, which Flink {version} reads, and {verb} that {preposition} `/opt/flink/conf/{read_name}`"
     )
 }
 

@@ -10,14 +10,14 @@ use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
 use super::files_around::{is_script, is_yaml};
 use super::image_source::{arguments, is_owner_id, lacks_default, own_images_in};
-use super::missing_java::starts_job_without_java;
+use super::python_start::python_start_fault;
 use super::repository_lines::may_have_line;
 use super::unexplained_copy::copy_without_source;
 use super::workload_checks::image_source;
 use crate::cli::shared::TargetArgs;
 use crate::config::dockerfile::{self, BuiltImage, is_dockerfile_name};
 use crate::config::manifest::{
-    ContainerFault, FaultKind, Manifest, StepFault, contains_any, dockerfile_faults, file_name,
+    ContainerFault, FaultKind, Manifest, contains_any, dockerfile_faults, file_name,
     may_build_dockerfile, placed_fault,
 };
 use crate::config::{Source, decode};
@@ -108,19 +108,15 @@ fn find_faults(
         return Err("this Dockerfile copies too many files");
     }
 
-    let lacks_java = text
+    let start_fault = text
         .path
         .as_deref()
-        .is_some_and(|path| starts_job_without_java(path, &image, &text.file.bounds));
+        .and_then(|path| python_start_fault(path, &image, &text.file.bounds));
     let mut faults = dockerfile_faults(content, &image)
-        .or_else(|| lacks_java.then(Vec::new))
+        .or_else(|| start_fault.is_some().then(Vec::new))
         .ok_or("the last stage is not based on an image of the Flink project")?;
-    if lacks_java {
-        faults.extend(placed_fault(
-            content,
-            FaultKind::FailingStep(StepFault::MissingJava),
-        ));
-    }
+    faults
+        .extend(start_fault.and_then(|fault| placed_fault(content, FaultKind::FailingStep(fault))));
 
     // A volume or another image can add the library that a connector lacks.
     faults.retain(|fault| {
@@ -155,7 +151,11 @@ fn faults_for_search(
     }
 
     let builds = ProjectBuilds::around(&path, bounds)?;
-    let builds = Option::as_ref(&builds).filter(|builds| !builds.can_change(content))?;
+    let builds = Option::as_ref(&builds)?;
+    if builds.can_change(content) {
+        let lasting = faults_with_any_arguments(content)?;
+        faults.retain(|fault| lasting.contains(&fault.kind));
+    }
 
     faults.retain(|fault| match fault.kind {
         FaultKind::UnpublishedConnector { .. }
@@ -172,6 +172,37 @@ fn faults_for_search(
         _ => !builds.of_objects.contains(image),
     });
     Some(faults)
+}
+
+/// The failing downloads and bases that stay if each `ARG` gets another value.
+fn faults_with_any_arguments(content: &str) -> Option<Vec<FaultKind>> {
+    const OTHER_VALUE: &str = "other-value";
+
+    let joined = dockerfile::joined_lines(content).join("\n");
+    let names = arguments(&joined)
+        .flat_map(str::split_whitespace)
+        .filter_map(|word| word.split('=').next());
+    let values: Vec<_> = names
+        .map(|name| (name.to_owned(), OTHER_VALUE.to_owned()))
+        .collect();
+    let mut image = dockerfile::read(content, None, &values)?;
+    // An argument can decide whether one of the other steps runs.
+    image
+        .steps
+        .retain(|step| image.required_steps.contains(step) && !step.contains(OTHER_VALUE));
+
+    let kinds = dockerfile_faults(content, &image)?
+        .into_iter()
+        .map(|fault| fault.kind);
+    let is_lasting = |kind: &FaultKind| {
+        matches!(
+            kind,
+            FaultKind::ArchivedRelease { .. }
+                | FaultKind::RemovedBase { .. }
+                | FaultKind::UnpublishedConnector { .. }
+        )
+    };
+    Some(kinds.filter(is_lasting).collect())
 }
 
 /// How a project builds its images.

@@ -105,6 +105,7 @@ fn may_change_servers(image: &BuiltImage, call: &String, settings: &[&str]) -> b
         .steps
         .iter()
         .take_while(|step| *step != call)
+        .filter(|step| !only_downloads_jars(step))
         .chain([call]);
     let text = steps
         .map(|step| step.to_lowercase())
@@ -122,6 +123,13 @@ fn may_change_servers(image: &BuiltImage, call: &String, settings: &[&str]) -> b
     contains_any(&text, &["./", ".sh", "<<"])
         || contains_any(&text, settings)
         || copies.any(|copy| copy.target.starts_with("/etc") || copy.target == "/")
+}
+
+/// The address and the target of a jar can look like a script or a setting: `wget -P ./lib https://repo1...`.
+fn only_downloads_jars(step: &str) -> bool {
+    step.split(['|', ';']).map(str::trim).all(|command| {
+        (command.starts_with("curl ") || command.starts_with("wget ")) && command.contains(".jar")
+    })
 }
 
 /// Only Docker's official images and those of Flink count. Others can have changed their servers.

@@ -494,6 +494,10 @@ pub enum FaultKind {
     NameOnHost {
         name: String,
     },
+    /// The user `flink` calls `chown` for this named volume, which belongs to root.
+    ChownWithoutRoot {
+        volume: String,
+    },
     /// The user `flink` runs this command, which only root can run.
     NeedsRoot {
         command: String,

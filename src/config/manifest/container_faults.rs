@@ -9,8 +9,7 @@ use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_directories::unshared_directory;
 use super::container_fault::{ContainerFault, FaultKind, Refusal};
 use super::container_start::{
-    command_for_root, hidden_jars, missing_program, old_file_in_command, own_image_without_command,
-    start_fault,
+    hidden_jars, missing_program, old_file_in_command, own_image_without_command, start_fault,
 };
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
 use super::flink_container::{FlinkContainer, FlinkContainers};
@@ -26,6 +25,7 @@ use super::lost_argument::{colon_in_command, lost_argument, option_without_flag}
 use super::plugin_jar::absent_plugins;
 use super::process::{ConfigSource, ImageMaker};
 use super::published_images::unpublished_tag;
+use super::root_command::command_for_root;
 use super::secret_variable::SecretVariable;
 use super::started::count_task_managers;
 use super::template::is_about_flink;
@@ -154,7 +154,7 @@ fn faults_of_container(
     let container = configured.container;
     faults.extend(absent_plugins(container));
     faults.extend(start_fault(container, containers.show_commands()));
-    faults.extend(command_for_root(container));
+    faults.extend(command_for_root(container, containers));
     faults.extend(missing_program(container));
     faults.extend(missing_agent(configured));
     faults.extend(old_file_in_command(container));

@@ -3,9 +3,8 @@
 use super::arguments::Role;
 use super::called_script::{commands_of, file_name, last_shell_command};
 use super::container_fault::{ContainerFault, FaultKind};
-use super::failing_installation::apt_command;
 use super::flink_container::FlinkContainer;
-use super::image::{ImageVersion, minor_release};
+use super::image::minor_release;
 use super::placed_text::PlacedText;
 use super::plain_jars::is_plain_jar;
 use super::process::ImageMaker;
@@ -263,34 +262,6 @@ fn job_without_jar(container: &FlinkContainer) -> Option<FaultKind> {
     let may_have_jar =
         paths.any(|path| contains_any(path, &["lib", "$"]) || "/opt/flink".starts_with(path));
     (is_checked && !may_have_jar && !names_job).then_some(FaultKind::NoJobJar)
-}
-
-/// Reports `command: bash -c "apt-get update && ..."`. The start script runs it as the user `flink`.
-pub(super) fn command_for_root(container: &FlinkContainer) -> Option<ContainerFault> {
-    let mut versions = container.image_version.iter();
-    let is_run_as_flink = container.is_built || versions.any(ImageVersion::runs_commands_as_flink);
-    let is_checked = container.is_service()
-        && container.may_be_official()
-        && is_run_as_flink
-        && !container.user.may_stay_root(container.pulled_version());
-    let ([], [shell, flag, line]) = (&container.entrypoint[..], &container.arguments[..]) else {
-        return None;
-    };
-    if !is_checked || !["sh", "bash"].contains(&file_name(&shell.text)) || flag.text != "-c" {
-        return None;
-    }
-
-    // Behind `;`, `||` or a line break, the shell goes on after a failure.
-    let joined = line.text.replace("\\\n", " ");
-    let commands: Vec<&str> = joined.split("&&").map(str::trim).collect();
-    if commands
-        .iter()
-        .any(|command| command.contains([';', '|', '\n', '&']))
-    {
-        return None;
-    }
-    let command = commands.into_iter().find_map(apt_command)?;
-    Some(container.official_fault(FaultKind::NeedsRoot { command }, container.start_place()))
 }
 
 /// A file of the host that a service mounts and starts. The caller checks whether it exists.

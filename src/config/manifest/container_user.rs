@@ -1,6 +1,7 @@
 //! The user with which a container starts, and the user that then runs Flink.
 
 use super::image::ImageVersion;
+use super::published_images::official_version;
 use crate::config::yaml::document::Part;
 
 /// `user` of a service, or `USER` of a Dockerfile.
@@ -57,5 +58,19 @@ impl ContainerUser {
     /// True if the start script of this image runs Flink as the user `flink`.
     pub fn runs_as_flink(self, image: Option<&ImageVersion>) -> bool {
         !matches!(self, Self::Other | Self::Unknown) && !self.may_stay_root(image)
+    }
+}
+
+/// Up to Flink 2.1, only an `entrypoint` runs as root. In later images, `user` decides.
+pub(super) fn may_run_commands_as_root(service: Part<'_>) -> bool {
+    let name = service
+        .get("image")
+        .and_then(Part::text)
+        .filter(|_| service.get("build").is_none());
+    match name.and_then(official_version) {
+        Some(image) if image.starts_as_flink() => {
+            ContainerUser::of_service(service).may_stay_root(Some(&image))
+        }
+        _ => service.get("entrypoint").is_some(),
     }
 }

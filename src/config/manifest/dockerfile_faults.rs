@@ -262,6 +262,7 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
         FaultKind::FailingStep(StepFault::PythonWithoutPip) => "ensurepip",
         FaultKind::FailingStep(StepFault::ArchivedProgram(program)) => program.file_start,
         FaultKind::FailingStep(StepFault::MisnamedJar(path)) => path,
+        FaultKind::FailingStep(StepFault::NewerPyflink { .. }) => "apache-flink",
         FaultKind::FailingStep(StepFault::OldCentral) => OLD_CENTRAL,
         FaultKind::FailingStep(StepFault::ClosedKeyPool) => KEY_POOL,
         _ => "\n",

@@ -3,7 +3,7 @@
 use super::compose_file::{ComposeFile, ServiceNetworks};
 use super::config_map_use::unlisted_sub_path;
 use super::container_fault::{ContainerFault, FaultKind};
-use super::container_user::ContainerUser;
+use super::container_user::{ContainerUser, may_run_commands_as_root};
 use super::empty_lib::empty_lib;
 use super::image::{ImageVersion, known_text};
 use super::memory_limit::MemoryLimit;
@@ -280,11 +280,9 @@ impl FlinkContainers {
         let volumes: Vec<MountedVolume> = list(service, "volumes")
             .filter_map(service_volume)
             .collect();
-        // Only a service with `entrypoint` runs its commands as root.
-        let may_be_root = service.get("entrypoint").is_some();
         let runs_commands = process
             .as_ref()
-            .is_none_or(|p| p.is_prepared && may_be_root);
+            .is_none_or(|p| p.is_prepared && may_run_commands_as_root(service));
         if runs_commands && self.compose_file.may_prepare_volumes(service) {
             let sources = volumes.iter().filter_map(|volume| volume.source.clone());
             self.other_volumes.extend(sources);

@@ -66,6 +66,8 @@ pub enum StepFault {
     JarWithoutClasses(&'static str),
     /// The image starts a PyFlink job, and has no Java.
     MissingJava,
+    /// The image starts a job with the newest PyFlink, and has the jars of this older release.
+    NewerPyflink { release: String },
 }
 
 /// Another program of Apache that images for Flink download.

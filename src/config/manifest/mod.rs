@@ -107,6 +107,7 @@ mod removed_base;
 mod rendered_pods;
 mod repeated_variables;
 mod replaced_entries;
+mod root_command;
 mod search;
 mod secret_variable;
 mod service;

@@ -1,0 +1,68 @@
+//! A line that cannot solve a fault does not hide it.
+
+use crate::hidden_faults::{cluster, in_compose};
+use crate::plain_pods::findings;
+use expect_test::expect;
+
+#[test]
+fn single_jars_do_not_fill_a_missing_lib() {
+    let compose = cluster("volumes:\n- ./lib:/opt/flink/lib");
+    let check = |script| in_compose("MA017", &compose, &[("setup.sh", script)]);
+
+    for script in [
+        "mkdir lib\ncurl -o lib/kafka.jar https://example.org/kafka.jar\n",
+        "mkdir lib && wget -P lib $url/kafka.jar\ndocker cp job.jar jobmanager:/tmp\n",
+    ] {
+        assert_eq!(check(script), ["error"], "{script}");
+    }
+    for script in [
+        "cp $FLINK_HOME/lib/* lib\n",
+        "curl -o lib/flink-$name.jar $url\n",
+        "wget -P lib $url/kafka.jar\nrsync -a host:/opt/flink/lib/ lib\n",
+        "wget -P lib -i jars.txt\n",
+    ] {
+        assert!(check(script).is_empty(), "{script}");
+    }
+}
+
+#[test]
+fn a_download_of_a_jar_does_not_change_the_servers_of_apt() {
+    let check = |step: &str| {
+        findings(&[(
+            "Dockerfile",
+            &format!("FROM flink:1.13.1\nRUN {step}\nRUN apt-get update\n"),
+        )])
+    };
+
+    assert!(check("wget -P ./lib https://example.org/kafka.jar").contains("MA027"));
+    assert_eq!(check("wget https://example.org/kafka.jar; ./mirrors"), "");
+}
+
+#[test]
+fn an_argument_hides_only_the_download_that_it_can_change() {
+    let check = |command: &str| {
+        let dockerfile = format!("FROM ubuntu:24.04\nARG V=1.17.1\nRUN {command}\n");
+        findings(&[
+            ("Dockerfile", &dockerfile),
+            ("build.sh", "docker build --build-arg V=$1 .\n"),
+        ])
+    };
+    let download =
+        "wget https://dlcdn.apache.org/flink/flink-1.17.1/flink-1.17.1-bin-scala_2.12.tgz";
+
+    expect![[r#"
+        warning MA027: Flink 1.17.1 has been replaced, and Apache removes such releases from its mirrors: the download then fails
+          download the same file from https://archive.apache.org/dist/flink/flink-1.17.1/"#]].assert_eq(&check(download));
+    assert_eq!(check(&download.replace("1.17.1", "$V")), "");
+    assert_eq!(
+        check(&format!(
+            "true\nARG A=1 \\\n B=1.17.1\nRUN {}",
+            download.replace("1.17.1", "$B")
+        )),
+        ""
+    );
+    assert_eq!(
+        check(&format!("if [ $V = 1 ]; then cd /opt && {download}; fi")),
+        ""
+    );
+}
