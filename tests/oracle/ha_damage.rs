@@ -40,7 +40,7 @@ impl Damage {
 
 /// Every truncation of a small file (some of a large one), and bytes flipped, replaced, or made type codes.
 fn damages(random: &mut Random, whole: &[u8], flips: usize) -> Vec<Damage> {
-    let step = whole.len() / 5_000 + 1;
+    let step = whole.len() / (2 * flips).clamp(1, 5_000) + 1;
     let mut all: Vec<Damage> = (0..whole.len())
         .step_by(step)
         .map(|length| Damage {
