@@ -5,7 +5,7 @@ use crate::config::manifest::{ConfigSource, FlinkProcess, HADOOP_CLASSPATH, path
 use crate::config::value;
 use crate::config::{Entry, Origin, Span};
 use crate::flink::catalogue::{KeyMeaning, Spec, meaning_of_key};
-use crate::flink::ha::HaMode;
+use crate::flink::ha::{HaMode, KUBERNETES_FACTORY};
 use crate::flink::options::RenamedOption;
 use crate::flink::path::Path;
 use crate::flink::same_value::is_default;
@@ -141,7 +141,14 @@ pub(super) fn ha_lines_text(subject: &Subject<'_>, mode: HaMode) -> String {
     let storage = storage_text(subject, is_by_kubernetes || is_in_container(subject));
     let storage_dir = format!("{storage}/recovery");
 
-    let mut lines = vec![(mode_option, mode.name().to_lowercase())];
+    let is_known_word = HaMode::from_value(mode.name(), subject.version()) == mode;
+    let mode_text = if is_by_kubernetes && !is_known_word {
+        KUBERNETES_FACTORY.to_owned()
+    } else {
+        mode.name().to_lowercase()
+    };
+
+    let mut lines = vec![(mode_option, mode_text)];
     if is_missing(subject, options::STORAGE_DIR) {
         lines.push((options::STORAGE_DIR, storage_dir));
     }

@@ -26,6 +26,8 @@ They are info if the value is `false`, because then nothing is missing. If a fil
 the memory sizes, and the old web port or `taskmanager.memory.fraction`, fctl says that it seems to be for a version before 1.12,
 and does not check the others.
 
+The finding is an info if the file has the same value under the name that its Flink version reads.
+
 ## Why it matters
 Flink gives no warning about an unknown option. After an upgrade, such an option has no effect any more, and Flink uses
 the default.
@@ -92,14 +94,20 @@ fn elsewhere(
 ) {
     let version = subject.version();
     let current_key = catalogue::key_in_version(&entry.key, version);
-    let keeps_default = match current_key {
-        Some(key) => is_in_effect_anyway(subject, entry, key),
+    let is_harmless = match current_key {
+        Some(key) => {
+            is_in_effect_anyway(subject, entry, key)
+                || subject
+                    .config
+                    .get(key)
+                    .is_some_and(|current| current.raw == entry.raw)
+        }
         None => is_default(entry, &entry.key, releases.last().unwrap_or(version)),
     };
     let is_gone = current_key.is_none() && releases.last().is_some_and(|last| last < version);
     let is_left_over =
         is_gone && is_switch(entry) && subject.target.version_how != FactSource::Given;
-    let severity = if is_of_removed_feature(&entry.key) || keeps_default || is_left_over {
+    let severity = if is_of_removed_feature(&entry.key) || is_harmless || is_left_over {
         Severity::Info
     } else if is_critical(&entry.key) && current_key.is_some() {
         Severity::Error

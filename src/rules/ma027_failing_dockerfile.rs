@@ -28,7 +28,7 @@ The last stage of each Dockerfile that you name, or that `--recursive` finds:
 - It downloads Kafka 3.8 or older from such a server, Maven up to 3.9.10 (except 3.8.9), or Hadoop up to 3.1 (except 2.10).
 - It downloads a jar from Maven Central whose name has another artifact or version than its directories.
   fctl reports up to 100 such jars.
-- It needs `central.maven.org` or `pool.sks-keyservers.net`. These names were removed in 2020 and 2021.
+- It needs `central.maven.org`, `dl.bintray.com` or `pool.sks-keyservers.net`. These servers were closed in 2020 and 2021.
 - It downloads a jar of Flink from Maven Central in a version with only two numbers, such as 1.16.
 - It calls `apt-get update` on Debian 10 or older, whose packages have moved to `archive.debian.org`. That is the system of tags
   with `buster`, and by their dates that of Flink's images up to 1.11.3, 1.12.4 and 1.13.1.
@@ -147,6 +147,10 @@ fn step_message_and_help(fault: &StepFault) -> (String, String) {
         StepFault::OldCentral => (
             "the host central.maven.org no longer exists: the download fails".to_owned(),
             "begin each such address with https://repo1.maven.org",
+        ),
+        StepFault::ClosedBintray => (
+            "Bintray was shut down in 2021: the download fails".to_owned(),
+            "look for the file on Maven Central, or among the releases of its project",
         ),
         StepFault::ClosedKeyPool => (
             "the key servers of sks-keyservers.net have been shut down: gpg does not get the key".to_owned(),

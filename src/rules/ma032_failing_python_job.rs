@@ -291,6 +291,10 @@ fn missing_method_help(class: &str, method: &str, methods: &[&str]) -> String {
         return "call it on `KafkaRecordSerializationSchema.builder()`, and give the built schema to `set_record_serializer`".to_owned();
     }
 
+    if class == "Types" && method == "Row" {
+        return format!("write `Types.ROW([...])`{ROW_HELP}");
+    }
+
     nearest(method, methods.iter().copied()).map_or_else(
         || format!("choose another method or class; `help({class})` in Python lists the methods"),
         |similar| format!("did you mean `{similar}`?"),

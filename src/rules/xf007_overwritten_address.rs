@@ -16,7 +16,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 Containers of a compose file that start a TaskManager with Flink's own image, and that mount a `flink-conf.yaml` or
 `config.yaml`. High availability is off. An image that is built `FROM flink` counts, too, if it keeps the entry point and no
-command changes its options. Its Dockerfile can also copy the file.
+command changes its options. Its Dockerfile can also copy the file. From Flink 2.2 on, the script cannot change a copy that
+belongs to root, and the rule is silent.
 
 ## Why it matters
 The start script writes `JOB_MANAGER_RPC_ADDRESS` into the mounted file, as `jobmanager.rpc.address`. Without this

@@ -1,6 +1,7 @@
 //! Lines that look like mistakes, but cost nothing in their context.
 
 use crate::circumstances::severities;
+use crate::hidden_faults::{cluster, in_compose, with_options};
 use crate::plain_pods::findings;
 
 fn in_file(rule: &str, text: &str) -> String {
@@ -71,4 +72,48 @@ fn a_job_beside_another_cluster_uses_the_broker_of_that_cluster() {
         ]);
         assert_eq!(report.contains("MA028"), is_reported, "{report}");
     }
+}
+
+#[test]
+fn a_newer_name_repeats_the_value_of_the_older_one() {
+    let check = |value: &str| {
+        let compose = with_options(
+            &format!(
+                "execution.checkpointing.incremental: true\\nstate.backend.incremental: {value}"
+            ),
+            "",
+        );
+        in_compose("KY003", &compose, &[])[0].clone()
+    };
+    assert_eq!(["true", "false"].map(check), ["info", "warning"]);
+}
+
+#[test]
+fn the_start_script_cannot_change_a_copy_of_root() {
+    let compose = cluster("").replace("image: flink:1.18.1", "build: .");
+    let check = |flag: &str| {
+        let dockerfile = format!("FROM flink:2.2.0\nCOPY {flag} config.yaml /opt/flink/conf/\n");
+        let config = "jobmanager.rpc.address: jobmanager\ntaskmanager.memory.process.size: 2g\n";
+        findings(&[
+            ("compose.yaml", &compose),
+            ("Dockerfile", &dockerfile),
+            ("config.yaml", config),
+        ])
+        .contains("XF007")
+    };
+    assert_eq!(["", "--chown=flink"].map(check), [false, true]);
+}
+
+#[test]
+fn a_page_above_the_compose_file_makes_its_script_executable() {
+    let compose = cluster("entrypoint: /init.sh\nvolumes: [./init.sh:/init.sh]");
+    let check = |page: &str| {
+        findings(&[
+            ("flink/docker/v2/compose.yaml", &compose),
+            ("flink/docker/v2/init.sh", "#!/bin/sh\n"),
+            ("flink/README.md", page),
+        ])
+        .contains("not executable")
+    };
+    assert_eq!(["chmod +x init.sh", ""].map(check), [false, true]);
 }

@@ -1,6 +1,7 @@
 //! Images that a script builds, that unpack Flink's archive, or that need a closed server.
 
 use crate::plain_pods::findings;
+use expect_test::expect;
 
 const CLUSTER: &str = "\
 services:
@@ -178,4 +179,14 @@ fn the_entrypoint_starts_the_wrong_process() {
             count,
         );
     }
+}
+
+#[test]
+fn bintray_is_closed() {
+    let dockerfile =
+        "FROM flink:1.20.1\nRUN wget https://dl.bintray.com/birds/maven/wren-1.0.jar\n";
+    expect![[r#"
+        warning MA027: Bintray was shut down in 2021: the download fails
+          look for the file on Maven Central, or among the releases of its project"#]]
+    .assert_eq(&findings(&[("Dockerfile", dockerfile)]));
 }

@@ -507,3 +507,11 @@ fn one_missing_version_is_one_warning() {
     let ignored = job.replacen('\n', "  # fctl: ignore[MA032]\n", 1);
     assert!(crate::plain_pods::findings(&[("job.py", &ignored), files[1]]).contains("`OutputTag`"));
 }
+
+#[test]
+fn types_cannot_make_a_record() {
+    let job = "from pyflink.common import Types\nrecord = Types.Row(1)\n";
+    expect![[r#"
+        warning MA032: PyFlink's `Types` has no method `Row`: this call fails
+          write `Types.ROW([...])` for a type; for a record, write `Row(...)` instead, and import `Row` from `pyflink.common`"#]].assert_eq(&crate::plain_pods::findings(&[("job.py", job)]));
+}

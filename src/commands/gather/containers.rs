@@ -566,6 +566,18 @@ fn sort_files(
 }
 
 impl DescribedContainer {
+    /// True if the start script runs as the user `flink`, and the copied files belong to root.
+    pub(super) fn cannot_change_copies(&self) -> bool {
+        let image = self.image.as_ref();
+        image.is_some_and(ImageVersion::starts_as_flink)
+            && !self.user.may_stay_root(image)
+            && self
+                .dockerfile
+                .as_deref()
+                .and_then(read_text)
+                .is_some_and(|text| !contains_any(&text, &["chmod", "chown"]))
+    }
+
     /// The name of its image, if another file than its compose file builds that image.
     pub(super) fn outside_image(&self) -> Option<&str> {
         self.build.as_ref()?.outside_image.as_deref()

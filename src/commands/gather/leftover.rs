@@ -10,7 +10,7 @@ use crate::flink::target::Discovery;
 use crate::io::ConfigFile;
 use std::path::Path;
 
-/// The names of directories, and the last words in the names of files, that mark an old copy.
+/// The last words in the names of directories and files that mark an old copy.
 const OLD_WORDS: [&str; 4] = ["bak", "bkp", "deprecated", "old"];
 
 /// These words can also be the name of a job. They count only for a directory at the top.
@@ -82,7 +82,10 @@ fn is_old_copy(path: &Path) -> bool {
     let (start, last_word) = stem.rsplit_once(['-', '_', '.', ' ']).unwrap_or(("", ""));
 
     let has_usual_name = start.contains("compose") || start.contains("flink-conf");
-    directory.split('/').any(|name| OLD_WORDS.contains(&name))
+    directory
+        .split('/')
+        .filter_map(|name| name.rsplit(['-', '_']).next())
+        .any(|word| OLD_WORDS.contains(&word))
         || ARCHIVES
             .iter()
             .any(|top| path.trim_start_matches("./").starts_with(top))
@@ -115,6 +118,7 @@ mod tests {
             "Bak/flink.yaml",
             "a/old/b/c.yml",
             "flink_old.yaml",
+            "flink-old/compose.yaml",
             "compose copy 2.yaml",
             "archive/flink.yaml",
             "docs/final-20260802T0115/compose.yaml",

@@ -361,7 +361,9 @@ impl FileReader {
         let is_configured_there =
             !self.container.arguments.is_empty() || !self.container.variables.properties.is_empty();
         if process.calls_itself
-            && (is_configured_there || !self.file.loses_address(config, version))
+            && (is_configured_there
+                || !self.file.loses_address(config, version)
+                || self.file.is_copy && self.container.cannot_change_copies())
         {
             Arc::make_mut(&mut process).calls_itself = false;
         }

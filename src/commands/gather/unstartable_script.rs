@@ -79,8 +79,12 @@ fn may_be_repaired(
             || path.ends_with("Justfile")
             || path.extension() == Some("py".as_ref())
     };
-    let readme = root_above(&container.path, bounds).map(|root| root.join("README.md"));
-    let mut places = readme.iter().chain([&container.path]);
+    // A README or a script in any directory above the compose file can have the command.
+    let top = root_above(&container.path, bounds).or_else(|| container.path.parent());
+    let mut places = container
+        .path
+        .ancestors()
+        .take_while(|place| Some(*place) != top);
     places.any(|place| any_file_around(place, bounds, has_commands, repairs_it))
 }
 

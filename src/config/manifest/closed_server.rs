@@ -11,18 +11,32 @@ pub(super) const OLD_CENTRAL: &str = "central.maven.org";
 /// Has had no DNS record since June 2021: see issue 1500 of nodejs/docker-node.
 pub(super) const KEY_POOL: &str = "pool.sks-keyservers.net";
 
-/// Reports a download from the old name of Maven Central, unless the file has another source.
-pub(super) fn old_central(image: &BuiltImage) -> Option<StepFault> {
+/// Closed in May 2021: see issue 1235 of TigerVNC/tigervnc.
+pub(super) const BINTRAY: &str = "dl.bintray.com";
+
+/// Reports downloads from the old name of Maven Central, and from Bintray.
+pub(super) fn closed_downloads(image: &BuiltImage) -> impl Iterator<Item = StepFault> {
+    let hosts = [
+        (OLD_CENTRAL, StepFault::OldCentral),
+        (BINTRAY, StepFault::ClosedBintray),
+    ];
+    hosts
+        .into_iter()
+        .filter_map(|(host, fault)| needs_host(image, host).then_some(fault))
+}
+
+/// True if the image downloads a file from a host, and has no other source for it.
+fn needs_host(image: &BuiltImage, host: &str) -> bool {
     let (closed, others): (Vec<&str>, Vec<_>) = download_words(image)
         .filter(|word| word.contains("://"))
-        .partition(|url| url.split('/').nth(2) == Some(OLD_CENTRAL));
+        .partition(|url| url.split('/').nth(2) == Some(host));
 
     let has_fallback = |url: &&str| {
         others
             .iter()
             .any(|other| file_name(other) == file_name(url))
     };
-    (!closed.iter().all(has_fallback)).then_some(StepFault::OldCentral)
+    !closed.iter().all(has_fallback)
 }
 
 /// Reports gpg or apt-key, if each call that names a key server names the closed pool.

@@ -4,7 +4,7 @@ use super::archived_debian::{archived_centos, archived_debian, removed_package};
 use super::archived_release::{archived_programs, archived_release, flink_downloads};
 use super::build_failure::build_failures;
 use super::called_script::file_name;
-use super::closed_server::{KEY_POOL, OLD_CENTRAL, closed_key_pool, old_central};
+use super::closed_server::{BINTRAY, KEY_POOL, OLD_CENTRAL, closed_downloads, closed_key_pool};
 use super::connector_releases::UnreleasedConnector;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::container_user::ContainerUser;
@@ -52,7 +52,7 @@ pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Option<Vec<Container
     kinds.extend(short_jar_version(image).filter(|_| !image.computes_variables()));
     kinds.extend(archived_centos(image).map(FaultKind::FailingStep));
     kinds.extend(archived_programs(image).map(FaultKind::FailingStep));
-    kinds.extend(old_central(image).map(FaultKind::FailingStep));
+    kinds.extend(closed_downloads(image).map(FaultKind::FailingStep));
     kinds.extend(closed_key_pool(image).map(FaultKind::FailingStep));
     kinds.extend(jar_without_classes(image).map(FaultKind::FailingStep));
 
@@ -264,6 +264,7 @@ fn place_of(text: &str, fault: &FaultKind) -> Option<Span> {
         FaultKind::FailingStep(StepFault::MisnamedJar(path)) => path,
         FaultKind::FailingStep(StepFault::NewerPyflink { .. }) => "apache-flink",
         FaultKind::FailingStep(StepFault::OldCentral) => OLD_CENTRAL,
+        FaultKind::FailingStep(StepFault::ClosedBintray) => BINTRAY,
         FaultKind::FailingStep(StepFault::ClosedKeyPool) => KEY_POOL,
         _ => "\n",
     };

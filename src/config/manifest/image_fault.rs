@@ -56,6 +56,8 @@ pub enum StepFault {
     MisnamedJar(String),
     /// The Dockerfile downloads a file from `central.maven.org`.
     OldCentral,
+    /// The Dockerfile downloads a file from `dl.bintray.com`.
+    ClosedBintray,
     /// gpg asks only the pool of `sks-keyservers.net` for a key.
     ClosedKeyPool,
     /// apt installs a package of Python 2 that the Ubuntu of the base does not have.
