@@ -26,23 +26,57 @@ const GRADLE_EXCEPTIONS: [&str; 9] = [
     "launcherFor",
 ];
 
-/// The settings of Gradle that choose the Java version of classes, the strongest first.
-pub const GRADLE_JAVA_SETTINGS: [&str; 6] = [
-    "options.release",
-    "targetCompatibility",
-    "sourceCompatibility",
-    "JavaLanguageVersion.of",
-    "jvmTarget",
-    "jvmToolchain",
-];
+/// Kotlin's tests and its linter have a `jvmTarget` of their own.
+const KOTLIN_EXCEPTIONS: [&str; 3] = ["Detekt", "TestKotlin", "detekt"];
+
+/// Each compiler has its own settings for the Java version of its classes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Compiler {
+    Java,
+    Kotlin,
+}
+
+impl Compiler {
+    /// The strongest of those settings in a script for Gradle. Only the toolchain applies to both
+    /// compilers (seen with Gradle 9.3.1 and Kotlin 2.3.21).
+    pub fn gradle_setting(self, script: &str) -> Option<&'static str> {
+        let own: &[&str] = match self {
+            Self::Java => &[
+                "getRelease",
+                "options.release",
+                "targetCompatibility",
+                "sourceCompatibility",
+            ],
+            Self::Kotlin => &["-jvm-target", "jvmTarget"],
+        };
+        let mut settings = own
+            .iter()
+            .copied()
+            .chain(["JavaLanguageVersion.of", "jvmToolchain"]);
+        settings.find(|setting| script.contains(setting))
+    }
+
+    /// The Java version that a script for Gradle chooses. `script` has no comments.
+    pub fn gradle_release(self, script: &str) -> Option<u32> {
+        let setting = self.gradle_setting(script)?;
+        if contains_any(script, &GRADLE_EXCEPTIONS)
+            || setting == "jvmTarget" && contains_any(script, &KOTLIN_EXCEPTIONS)
+        {
+            return None;
+        }
+        java_release(&common_value(gradle_values(script, &[setting]))?)
+    }
+}
 
 /// The jar that a build makes.
 #[derive(Debug, Default)]
 pub struct BuiltJar {
     /// How the name of its file can begin.
     pub names: Vec<String>,
-    /// The oldest Java that can load its classes.
+    /// The oldest Java that can load the classes that are written in Java.
     pub java: Option<u32>,
+    /// The same for the classes in Kotlin. Only known for Gradle.
+    pub java_for_kotlin: Option<u32>,
     pub main_class: Option<String>,
 }
 
@@ -72,47 +106,31 @@ impl BuiltJar {
                 .flatten()
                 .collect(),
             java: project.java(),
+            java_for_kotlin: None,
             main_class: common_value(classes).filter(|_| project.has_all_parents()),
         })
     }
 
     /// `script` has no comments. `name` is that of the project.
     pub fn of_gradle(script: &str, name: &str) -> Self {
-        let values_of = |settings: &[&str]| -> Vec<Option<String>> {
-            let rests = settings
-                .iter()
-                .flat_map(|setting| script.split(*setting).skip(1));
-            rests
-                .take(MOST_VALUES)
-                .map(|rest| gradle_value(script, rest))
-                .collect()
-        };
-
-        let setting = GRADLE_JAVA_SETTINGS
-            .into_iter()
-            .find(|setting| script.contains(setting));
-        // Kotlin's tests and its linter have a `jvmTarget` of their own.
-        let can_differ = contains_any(script, &GRADLE_EXCEPTIONS)
-            || setting == Some("jvmTarget")
-                && contains_any(script, &["TestKotlin", "Detekt", "detekt"]);
-        let java = setting
-            .filter(|_| !can_differ)
-            .and_then(|setting| common_value(values_of(&[setting])));
-
-        let names = values_of(&["archiveBaseName", "archiveFileName"])
+        let names = gradle_values(script, &["archiveBaseName", "archiveFileName"])
             .into_iter()
             .flatten();
         let names = names.map(|name| name.trim_end_matches(".jar").to_owned());
         Self {
             names: names.chain([name.to_owned()]).collect(),
-            java: java.as_deref().and_then(java_release),
-            main_class: common_value(values_of(&[
-                "Main-Class",
-                "mainClassName",
-                "mainClass ",
-                "mainClass.set",
-                "program-class",
-            ])),
+            java: Compiler::Java.gradle_release(script),
+            java_for_kotlin: Compiler::Kotlin.gradle_release(script),
+            main_class: common_value(gradle_values(
+                script,
+                &[
+                    "Main-Class",
+                    "mainClassName",
+                    "mainClass ",
+                    "mainClass.set",
+                    "program-class",
+                ],
+            )),
         }
     }
 
@@ -140,6 +158,17 @@ fn java_release(text: &str) -> Option<u32> {
         .trim_start_matches("1_")
         .parse()
         .ok()
+}
+
+/// The value at each place that names one of these settings.
+fn gradle_values(script: &str, settings: &[&str]) -> Vec<Option<String>> {
+    let rests = settings
+        .iter()
+        .flat_map(|setting| script.split(*setting).skip(1));
+    rests
+        .take(MOST_VALUES)
+        .map(|rest| gradle_value(script, rest))
+        .collect()
 }
 
 /// The value in the text behind the name of a setting. It can be a variable that the script sets once.
@@ -172,6 +201,7 @@ fn gradle_expression(rest: &str) -> Option<&str> {
 fn gradle_literal(expression: &str) -> Option<String> {
     let value = expression
         .trim_start_matches("JavaVersion.VERSION_")
+        .trim_start_matches("org.jetbrains.kotlin.gradle.dsl.")
         .trim_start_matches("JvmTarget.JVM_")
         .trim_matches(['"', '\'']);
     let is_literal = value != expression || value.starts_with(|c: char| c.is_ascii_digit());

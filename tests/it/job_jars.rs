@@ -135,15 +135,12 @@ fn gradle_chooses_the_java_version() {
             false,
         ),
         ("// targetCompatibility = 17", false),
-        ("kotlinOptions.jvmTarget = '17'", true),
+        ("kotlinOptions.jvmTarget = '17'", false),
         (
             "targetCompatibility = 17\ncompileTestKotlin { jvmTarget = other }",
             true,
         ),
-        ("jvmToolchain(11)\ndetekt { jvmTarget = '17' }", false),
-        ("kotlin { jvmToolchain(17) }", true),
-        ("jvmToolchain(21)\njvmTarget.set(JvmTarget.JVM_11)", false),
-        ("compileTestKotlin { jvmTarget = '17' }", false),
+        ("jvmToolchain(21)\njvmTarget.set(JvmTarget.JVM_11)", true),
     ] {
         assert_eq!(
             is_too_new_for_11(&[("wren/build.gradle", script)]),
@@ -151,6 +148,47 @@ fn gradle_chooses_the_java_version() {
             "{script}"
         );
     }
+}
+
+#[test]
+fn kotlin_has_settings_of_its_own() {
+    let job = (
+        "wren/src/main/kotlin/Wren.kt",
+        "import org.apache.flink.table.api.TableEnvironment\nfun main() {}\n",
+    );
+    let no_job_in_java = (JOB.0, "");
+
+    for (script, is_too_new) in [
+        ("kotlinOptions.jvmTarget = '17'", true),
+        ("jvmTarget.set(JvmTarget.JVM_17)", true),
+        (
+            "jvmTarget = org.jetbrains.kotlin.gradle.dsl.JvmTarget.JVM_17",
+            true,
+        ),
+        ("kotlin { jvmToolchain(17) }", true),
+        ("JavaLanguageVersion.of(17)\ntargetCompatibility = 11", true),
+        ("targetCompatibility = 17", false),
+        ("jvmToolchain(21)\njvmTarget.set(JvmTarget.JVM_11)", false),
+        ("jvmToolchain(11)\ndetekt { jvmTarget = '17' }", false),
+        ("compileTestKotlin { jvmTarget = '17' }", false),
+    ] {
+        let files = [job, no_job_in_java, ("wren/build.gradle", script)];
+        assert_eq!(is_too_new_for_11(&files), is_too_new, "{script}");
+    }
+}
+
+#[test]
+fn only_a_setting_of_the_same_compiler_is_inherited() {
+    let below = |parent| {
+        is_too_new_for_11(&[
+            ("build.gradle", parent),
+            ("wren/build.gradle", "targetCompatibility = 17"),
+        ])
+    };
+
+    assert!(!below("options.release = 11"));
+    assert!(below("// options.release = 11"));
+    assert!(below("jvmTarget = other"));
 }
 
 #[test]

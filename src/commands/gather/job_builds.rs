@@ -6,7 +6,7 @@ use super::files_around::{has_extension, is_script, is_yaml};
 use super::job_code::{brings_own_flink, is_build_file, without_block_comments};
 use super::project_files::{ProjectFiles, repository_root};
 use crate::config::manifest::contains_any;
-use crate::flink::job_build::{BuiltJar, GRADLE_JAVA_SETTINGS};
+use crate::flink::job_build::{BuiltJar, Compiler};
 use crate::flink::job_source::without_comments;
 use crate::io::ConfigFile;
 use roxmltree::Document;
@@ -123,6 +123,7 @@ impl JobBuilds {
         if contains_any(text, &JAVA_ARGUMENTS) {
             for build in &mut self.all {
                 build.jar.java = None;
+                build.jar.java_for_kotlin = None;
             }
         }
 
@@ -144,6 +145,15 @@ impl JobBuilds {
 impl JobBuild {
     pub(super) fn jobs(&self) -> impl Iterator<Item = &SourceFile> {
         self.sources.iter().filter(|source| source.is_job)
+    }
+
+    /// The oldest Java that can load the classes of a source. Not known for Scala and Groovy.
+    pub(super) fn needed_java(&self, source: &SourceFile) -> Option<u32> {
+        match source.path.extension()?.to_str()? {
+            "java" => self.jar.java,
+            "kt" => self.jar.java_for_kotlin,
+            _ => None,
+        }
     }
 }
 
@@ -217,12 +227,19 @@ fn built_jar(build_file: &Path, root: &Path, project: &ProjectFiles) -> Option<B
     let script = without_comments(&without_block_comments(&text));
     let mut jar = BuiltJar::of_gradle(&script, directory.file_name()?.to_str()?);
     jar.java
-        .take_if(|java| may_inherit_other_java(build_file, *java, project));
+        .take_if(|java| may_inherit_other_java(build_file, Compiler::Java, *java, project));
+    jar.java_for_kotlin
+        .take_if(|java| may_inherit_other_java(build_file, Compiler::Kotlin, *java, project));
     Some(jar)
 }
 
 /// True if a script of Gradle above this one, or a plugin of the project, can choose another version.
-fn may_inherit_other_java(build_file: &Path, java: u32, project: &ProjectFiles) -> bool {
+fn may_inherit_other_java(
+    build_file: &Path,
+    compiler: Compiler,
+    java: u32,
+    project: &ProjectFiles,
+) -> bool {
     let applies = |path: &&PathBuf| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let is_above = path
@@ -243,8 +260,6 @@ fn may_inherit_other_java(build_file: &Path, java: u32, project: &ProjectFiles) 
         .filter_map(|path| read_text(path));
     scripts.any(|text| {
         let script = without_comments(&without_block_comments(&text));
-        contains_any(&text, &GRADLE_JAVA_SETTINGS)
-            && BuiltJar::of_gradle(&script, "").java != Some(java)
-            || text.contains("getRelease")
+        compiler.gradle_setting(&script).is_some() && compiler.gradle_release(&script) != Some(java)
     })
 }

@@ -278,11 +278,12 @@ fn may_declare(source: &SourceFile, class: &str) -> bool {
             || read_text(&source.path).is_none_or(has_name))
 }
 
-/// The compilers for Scala and Kotlin have settings of their own, so only jobs in Java count.
+/// Reports an image whose Java is too old for each job of a build.
 fn java_fault(build: &JobBuild, image: &ImageVersion) -> Option<JobFault> {
-    let (needed, installed) = (build.jar.java?, java::of_image(image)?);
-    let is_java = build.jobs().next().is_some() && build.jobs().all(SourceFile::is_java);
-    (is_java && needed > installed).then(|| JobFault::NewerJava {
+    // An unknown version is the smallest.
+    let needed = build.jobs().map(|job| build.needed_java(job)).min()??;
+    let installed = java::of_image(image)?;
+    (needed > installed).then(|| JobFault::NewerJava {
         build_file: build.name.clone(),
         needed,
         installed,

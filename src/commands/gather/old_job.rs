@@ -23,13 +23,9 @@ pub(super) fn old_job_fault(file: &ConfigFile, image: &str) -> Option<FaultKind>
         project_of(&manifest).filter(|project| path.starts_with(project))?;
     }
 
-    // The setting for Java does not apply to the compilers of other languages.
     let builds = JobBuilds::around(file);
-    let build = builds.all.iter().find(|build| {
-        build
-            .sources
-            .iter()
-            .any(|source| source.path == *path && source.is_java())
+    let job_java = builds.all.iter().find_map(|build| {
+        build.needed_java(build.sources.iter().find(|source| source.path == *path)?)
     });
 
     Some(FaultKind::OldJob {
@@ -37,7 +33,7 @@ pub(super) fn old_job_fault(file: &ConfigFile, image: &str) -> Option<FaultKind>
         job_file: path.file_name()?.to_string_lossy().into_owned(),
         change: api.change_text(),
         job_version: code.old_job_version.map(|version| version.to_string()),
-        job_java: build.and_then(|build| build.jar.java),
+        job_java,
     })
 }
 
