@@ -65,6 +65,21 @@ impl BuiltImage {
         starts.any(|line| line.split_whitespace().any(|word| word == self.base))
     }
 
+    /// True if this stage has the base of another one, and begins with its steps.
+    pub fn continues(&self, earlier: &Self) -> bool {
+        self.base == earlier.base && self.steps.starts_with(&earlier.steps)
+    }
+
+    /// The image without the downloads that can fail or be skipped without ending the build.
+    #[must_use]
+    pub fn with_required_downloads(&self) -> Self {
+        let mut image = self.clone();
+        image
+            .steps
+            .retain(|step| !step.contains("://") || self.required_steps.contains(step));
+        image
+    }
+
     /// The `USER` of the required step with this index. `None` for the user of the base.
     pub fn user_of_step(&self, index: usize) -> Option<&str> {
         let change = self.user_changes.iter().rfind(|(first, _)| *first <= index);

@@ -69,6 +69,9 @@ All.",
     check: Check::Config(check),
 };
 
+const USE_CLUSTER_DNS: &str =
+    "set `dnsPolicy: ClusterFirstWithHostNet` in the pods of the JobManager and the TaskManagers";
+
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         let FaultKind::Service(service_fault) = &fault.kind else {
@@ -175,13 +178,19 @@ fn help_text(subject: &Subject<'_>, fault: &ServiceFault) -> String {
             format!("rename the Service {existing} to `{called}`")
         }
         ServiceFault::OtherNamespace {
-            called, existing, ..
+            called,
+            existing,
+            uses_dns_of_node,
+            ..
         } => {
-            format!("write `.{existing}.svc` instead of `.{called}.svc` in the address")
+            let help = format!("write `.{existing}.svc` instead of `.{called}.svc` in the address");
+            if *uses_dns_of_node {
+                format!("{help}, and {USE_CLUSTER_DNS}")
+            } else {
+                help
+            }
         }
-        ServiceFault::DnsOfNode { .. } => {
-            "set `dnsPolicy: ClusterFirstWithHostNet` in the pods of the JobManager and the TaskManagers".to_owned()
-        }
+        ServiceFault::DnsOfNode { .. } => USE_CLUSTER_DNS.to_owned(),
         ServiceFault::SelectsNothing { .. } => {
             "replace the whole `selector` of the Service by the labels of the JobManager's pod".to_owned()
         }

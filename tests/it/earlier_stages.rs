@@ -85,3 +85,21 @@ fn options_of_the_shell_hide_no_failure() {
     assert!(check("; ls").is_empty());
     assert!(check(" || true").is_empty());
 }
+
+#[test]
+fn a_later_stage_can_have_the_fallback() {
+    let check = |end: &str, step: &str| {
+        let rest =
+            format!("FROM jars AS more\n{step}\nFROM flink:1.18.1\nCOPY --from=more /a /a\n");
+        reported_lines(&format!("{}{end}\n{rest}", JARS.trim_end()), "")
+    };
+    let fallback = JARS
+        .lines()
+        .last()
+        .expect("a download")
+        .replace("1.18.1", "3.1.0-1.18");
+
+    assert!(check(" || true", &fallback).is_empty());
+    assert_eq!(check(" || true", "RUN ls"), [2]);
+    assert_eq!(check("", &fallback), [2]);
+}

@@ -2,6 +2,7 @@
 
 use crate::given_files::{repository, validate};
 use crate::hidden_faults::{GIT, cluster, in_compose, with_options};
+use crate::missing_parts::pod;
 
 /// The help of all findings of a rule.
 fn help(rule: &str, files: &[(&str, &str)]) -> String {
@@ -282,4 +283,42 @@ fn a_field_with_a_hyphen_gets_its_own_expression() {
         ];
         assert!(help("CF021", &files).contains(expected), "{name}");
     }
+}
+
+#[test]
+fn an_unused_file_can_move_the_web_ui() {
+    let with = |ports, options| {
+        let compose = cluster(&format!("ports: ['{ports}']"));
+        help(
+            "CF013",
+            &[("compose.yaml", &compose), ("flink-conf.yaml", options)],
+        )
+    };
+
+    assert!(
+        with("80:8081", "rest.port: 8081\nrest.bind-port: 8080-8090")
+            .contains("leave out `rest.bind-port`")
+    );
+    assert!(with("80:8081", "rest.port: 8082").contains("leave out `rest.port`"));
+    assert!(!with("80:8081", "rest.bind-port: 8081-8090").contains("leave out"));
+    assert!(!with("80:8082", "rest.port: 8082").contains("leave out"));
+}
+
+#[test]
+fn the_right_namespace_also_needs_the_right_name_servers() {
+    let with = |field| {
+        let service = "apiVersion: v1\nkind: Service\nmetadata: {name: leader}\nspec: {clusterIP: None, selector: {role: leader}}\n";
+        let leader = pod("leader", "flink:1.18.1", "args: [jobmanager]");
+        let worker = pod(
+            "worker",
+            "flink:1.18.1",
+            "args: [taskmanager, -Djobmanager.rpc.address=leader.other.svc]",
+        );
+        let manifest = format!("{service}{leader}{worker}  {field}\n")
+            .replace("metadata: {", "metadata: {namespace: birds, ");
+        help("MA018", &[GIT, ("wren.yaml", &manifest)])
+    };
+
+    assert!(with("").ends_with("`.other.svc` in the address"));
+    assert!(with("hostNetwork: true").contains("in the address, and set `dnsPolicy"));
 }

@@ -98,6 +98,7 @@ mod operator_cases;
 mod operator_objects;
 mod operator_projects;
 mod operator_specs;
+mod other_forms;
 mod other_readings;
 mod other_setups;
 mod other_tools;

@@ -21,6 +21,7 @@ pub(super) fn complete_process(
         // The compose file alone does not show an image that comes from a variable.
         let is_official = |name| is_official_by_default(name) && !may_set_variable(directory, name);
         if !process.is_prepared && service.image.as_deref().is_some_and(is_official) {
+            process.image_maker = ImageMaker::Flink;
             process.plugins = service.plugins.take();
         }
         return;

@@ -143,11 +143,11 @@ fn first_missing<'a>(
     let text = (!missing.is_empty()).then(|| read_text(path))??;
     let places = missing
         .iter()
-        .filter_map(|source| Some((start_outside_comments(&text, source)?, *source)));
-    let (start, source) = places.min()?;
+        .filter_map(|source| Some((place_of_source(&text, source)?, *source)));
+    let (place, source) = places.min_by_key(|(place, _)| place.start)?;
     Some(ContainerFault::new(
         kind(source.to_owned(), missing.len() - 1),
-        Span::new(start, start + source.len()),
+        place,
     ))
 }
 
@@ -170,6 +170,15 @@ fn sources_in_lib(service: &DescribedContainer) -> impl Iterator<Item = &str> {
     let volumes = service.volumes.iter();
     let in_lib = volumes.filter(|volume| volume.target.starts_with("/opt/flink/lib/"));
     in_lib.map(|volume| volume.source.as_str())
+}
+
+/// The compose file can have `$PWD` for the first dot of `source`.
+fn place_of_source(text: &str, source: &str) -> Option<Span> {
+    [".", "${PWD}", "$PWD"].into_iter().find_map(|directory| {
+        let written = source.replacen('.', directory, 1);
+        let start = start_outside_comments(text, &written)?;
+        Some(Span::new(start, start + written.len()))
+    })
 }
 
 fn start_outside_comments(text: &str, word: &str) -> Option<usize> {

@@ -25,7 +25,28 @@ pub(super) fn how_to_use_text(
 fn preparations_text(container: &DescribedContainer, config: &Config, version: Version) -> String {
     wrong_hosts_text(container, config)
         + wrong_address_text(container, config, version)
+        + &rest_port_text(container, config).unwrap_or_default()
         + &plugin_text(container, config, version).unwrap_or_default()
+}
+
+/// "; leave out `rest.port`, which ...". `None` unless the compose file relies on the default port.
+fn rest_port_text(container: &DescribedContainer, config: &Config) -> Option<String> {
+    let entry = config
+        .get("rest.bind-port")
+        .or_else(|| config.get("rest.port"))?;
+    // Flink takes the first free port of a range.
+    let port: u16 = entry.text().split(['-', ',']).next()?.trim().parse().ok()?;
+
+    let compose_file = read_text(&container.path)?;
+    let needs_default = container.starts_job_manager()
+        && compose_file.contains(":8081")
+        && !compose_file.contains(&entry.key);
+    (needs_default && port != 8081).then(|| {
+        format!(
+            "; leave out `{}`, which moves the web UI away from port 8081",
+            entry.key
+        )
+    })
 }
 
 /// "; s3:// also needs the plugin flink-s3-fs-hadoop". `None` if the files of the container name or mount one.

@@ -253,9 +253,10 @@ fn faults_with_any_arguments(content: &str) -> Option<Vec<FaultKind>> {
 
 /// Keeps the downloads that always run, and whose address has no argument.
 fn remove_uncertain_downloads(image: &mut BuiltImage) {
-    image.steps.retain(|step| {
-        !step.contains("://") || image.required_steps.contains(step) && !step.contains(OTHER_VALUE)
-    });
+    *image = image.with_required_downloads();
+    image
+        .steps
+        .retain(|step| !step.contains("://") || !step.contains(OTHER_VALUE));
     for (_, stage) in &mut image.source_stages {
         remove_uncertain_downloads(stage);
     }

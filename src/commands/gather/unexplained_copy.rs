@@ -115,7 +115,10 @@ fn has_entry(root: &Path, name: &str) -> bool {
 fn is_checked_source(source: &str, dockerfile: &str) -> bool {
     (is_written_file(source) || source.ends_with(".jar") || has_no_extension(source))
         && is_plain_source(source)
-        && dockerfile.contains(&format!(" {source} "))
+        && contains_any(
+            dockerfile,
+            &[&format!(" {source} "), &format!("\"{source}\"")],
+        )
 }
 
 /// True for most directories and programs.

@@ -4,6 +4,7 @@ use super::containers::{DescribedContainer, ImageOrigin, Levels, MEANT_NAMES, ar
 use super::job_code::JobCode;
 use super::mount_advice::how_to_use_text;
 use super::service_file::ServiceFile;
+use crate::config::dockerfile::command_words;
 use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker, ImageVersion, contains_any};
 use crate::config::masters::is_loopback;
 use crate::config::{Config, Entry};
@@ -210,6 +211,10 @@ fn has_usual_name(container: &DescribedContainer) -> bool {
 
 /// True if a container can read the file at another place than the usual one.
 fn may_use(container: &DescribedContainer, file: &Path, name: &str) -> bool {
+    if waits_without_file(container, file, name) {
+        return false;
+    }
+
     // Other programs do not read it, and the start script of the image knows only one directory.
     let may_be_built_with_flink = || {
         let dockerfile = container.dockerfile.as_deref().and_then(read_text);
@@ -221,6 +226,33 @@ fn may_use(container: &DescribedContainer, file: &Path, name: &str) -> bool {
     let mut host_paths = container.host_paths.iter();
     let has_file = host_paths.any(|path| file.starts_with(path));
     container.mentioned_names.contains(&name) || has_file && !has_start_script && has_flink()
+}
+
+/// True for a service that only waits for a developer, if nothing leads its Flink to the file.
+fn waits_without_file(container: &DescribedContainer, file: &Path, name: &str) -> bool {
+    let (Some(image), variables) = (&container.built_image, &container.variables) else {
+        return false;
+    };
+    let command = match &image.command {
+        Some(text) if variables.command.is_empty() => command_words(text).join(" "),
+        _ => variables.command.join(" "),
+    };
+    let only_waits = image.entrypoint.is_none()
+        && ["sleep infinity", "tail -f /dev/null"]
+            .contains(&command.trim_start_matches("/bin/sh -c "));
+
+    // `echo` only adds options to the image's own file.
+    let can_use_file = |step: &String| {
+        step.contains("FLINK_CONF") || step.contains("conf") && !step.starts_with("echo ")
+    };
+    only_waits
+        && variables.config_directory.is_none()
+        && !file.ends_with(format!("conf/{name}"))
+        && !container
+            .files
+            .iter()
+            .any(|given| given.path.contains("conf"))
+        && !image.steps.iter().any(can_use_file)
 }
 
 /// False if the container can have files that fctl does not see.

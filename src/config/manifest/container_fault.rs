@@ -644,6 +644,7 @@ pub enum ServiceFault {
         service: String,
         called: String,
         existing: String,
+        uses_dns_of_node: bool,
     },
     /// The TaskManagers ask the name servers of their nodes for the Service `called`.
     DnsOfNode { called: String },

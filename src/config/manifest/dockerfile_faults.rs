@@ -21,6 +21,7 @@ use super::template::contains_any;
 use super::unknown_instruction::{joined_instruction, unknown_instruction};
 use crate::config::dockerfile::{BuiltImage, starts_stage};
 use crate::config::source::{Span, line_spans};
+use std::cell::LazyCell;
 
 /// Connectors that have versions of their own, each with the last Flink version that published it. These are the
 /// modules in the pom of `flink-connectors`.
@@ -54,9 +55,7 @@ pub fn dockerfile_faults(text: &str, image: &BuiltImage) -> Option<Vec<Container
         .into_iter()
         .filter_map(|kind| placed_fault(text, kind))
         .collect();
-    for (number, stage) in &image.source_stages {
-        add_faults_of_stage(text_up_to_stage(text, *number), stage, &mut faults);
-    }
+    add_faults_of_stages(text, image, &mut faults);
 
     faults.extend(unknown_instruction(text));
     faults.extend(joined_instruction(text));
@@ -92,18 +91,42 @@ pub fn placed_fault(text: &str, kind: FaultKind) -> Option<ContainerFault> {
     Some(ContainerFault::new(kind, place))
 }
 
-/// Checks a stage from which the image copies files. `text` ends with that stage.
-fn add_faults_of_stage(text: &str, stage: &BuiltImage, faults: &mut Vec<ContainerFault>) {
+/// Checks the stages from which the image copies files.
+fn add_faults_of_stages(text: &str, image: &BuiltImage, faults: &mut Vec<ContainerFault>) {
+    let stages: Vec<_> = image
+        .source_stages
+        .iter()
+        .map(|(number, stage)| {
+            let text = text_up_to_stage(text, *number);
+            (text, stage, download_faults(text, stage))
+        })
+        .collect();
+
+    for (text, stage, kinds) in &stages {
+        let ending_build =
+            LazyCell::new(|| download_faults(text, &stage.with_required_downloads()));
+        // A stage that is based on this one can have the fallback for `wget URL || true`.
+        let has_fallback = |kind: &FaultKind| {
+            stages
+                .iter()
+                .any(|(_, later, remaining)| later.continues(stage) && !remaining.contains(kind))
+                && !ending_build.contains(kind)
+        };
+
+        for kind in kinds {
+            // Two stages can inherit one step.
+            if faults.iter().all(|fault| fault.kind != *kind) && !has_fallback(kind) {
+                faults.extend(placed_fault(text, kind.clone()));
+            }
+        }
+    }
+}
+
+/// `text` ends with this stage.
+fn download_faults(text: &str, stage: &BuiltImage) -> Vec<FaultKind> {
     let mut kinds = unpublished_connectors(stage);
     add_download_faults(text, stage, &mut kinds);
-
-    // Two stages can inherit one step.
-    kinds.retain(|kind| faults.iter().all(|fault| fault.kind != *kind));
-    faults.extend(
-        kinds
-            .into_iter()
-            .filter_map(|kind| placed_fault(text, kind)),
-    );
+    kinds
 }
 
 /// The text up to the end of a stage. The first stage has the number 0.
@@ -360,9 +383,9 @@ fn place_of_installation<'a>(
     }
 }
 
-/// The place of a word that stands between blanks, or at an end of the line.
+/// The place of a word that stands between blanks or quotes, or at an end of the line.
 fn find_word(place: Span, line: &str, word: &str) -> Option<Span> {
-    let padded = format!(" {line} ").replace(['\t', '\r', ';', '\\'], " ");
+    let padded = format!(" {line} ").replace(['\t', '\r', ';', '\\', '"'], " ");
     let start = place.start + padded.find(&format!(" {word} "))?;
     Some(Span::new(start, start + word.len()))
 }

@@ -241,6 +241,7 @@ impl<'a> VisibleNetwork<'a> {
             service: service_text(file, service),
             called: called.to_owned(),
             existing: service.name.namespace.clone()?,
+            uses_dns_of_node: process.uses_dns_of_node,
         };
         Some(fault_at(fault, address.span))
     }
