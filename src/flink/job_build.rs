@@ -73,6 +73,8 @@ impl Compiler {
 pub struct BuiltJar {
     /// How the name of its file can begin.
     pub names: Vec<String>,
+    /// Only known for Maven.
+    pub version: Option<String>,
     /// The oldest Java that can load the classes that are written in Java.
     pub java: Option<u32>,
     /// The same for the classes in Kotlin. Only known for Gradle.
@@ -105,6 +107,7 @@ impl BuiltJar {
                 .chain([own_name])
                 .flatten()
                 .collect(),
+            version: child(own, "version").and_then(|node| Some(node.text()?.trim().to_owned())),
             java: project.java(),
             java_for_kotlin: None,
             main_class: common_value(classes).filter(|_| project.has_all_parents()),
@@ -119,6 +122,7 @@ impl BuiltJar {
         let names = names.map(|name| name.trim_end_matches(".jar").to_owned());
         Self {
             names: names.chain([name.to_owned()]).collect(),
+            version: None,
             java: Compiler::Java.gradle_release(script),
             java_for_kotlin: Compiler::Kotlin.gradle_release(script),
             main_class: common_value(gradle_values(
@@ -132,6 +136,26 @@ impl BuiltJar {
                 ],
             )),
         }
+    }
+
+    /// True for `orders-0.9.jar` and `orders-1.0-SNAPSHOT.jar` if the project is `orders` 1.0.
+    pub fn is_other_version(&self, jar: &str) -> bool {
+        let is_plain = |version: &&str| {
+            version
+                .trim_end_matches("-SNAPSHOT")
+                .chars()
+                .all(|c| c.is_ascii_digit() || c == '.')
+        };
+        let named = self.names.iter().find_map(|name| {
+            jar.strip_prefix(name.as_str())?
+                .strip_prefix('-')?
+                .strip_suffix(".jar")
+        });
+
+        let versions = named
+            .filter(is_plain)
+            .zip(self.version.as_deref().filter(is_plain));
+        versions.is_some_and(|(named, built)| named != built)
     }
 
     /// True for `orders.jar`, `orders-1.0.jar` and `orders-*.jar` if the project is `orders`.

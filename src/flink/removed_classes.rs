@@ -60,8 +60,10 @@ pub fn first_library_use(code: &str) -> Option<OldApi> {
         "org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer",
     ];
 
-    let uses_scala = code.contains("\nimport org.apache.flink.streaming.api.scala.")
-        && code.contains("StreamExecutionEnvironment.getExecutionEnvironment")
+    let uses_scala = code.contains("StreamExecutionEnvironment.getExecutionEnvironment")
+        && code
+            .lines()
+            .any(|line| line.starts_with("import org.apache.flink.streaming.api.scala."))
         && !code.contains("api.environment.");
     first_class(code, &KAFKA_CLASSES)
         .or(uses_scala.then_some("flink-streaming-scala"))

@@ -1,10 +1,9 @@
 //! CP001: jobs take checkpoints, but there is no directory for them.
 
 use super::keys::{checkpoint_lines_text, shared_directory, storage_hint_text};
-use super::less_costly::known_compose_job_manager;
+use super::less_costly::{is_in_compose, known_compose_job_manager};
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::FaultKind;
-use crate::config::manifest::Object;
+use crate::config::manifest::{FaultKind, Object, contains_any};
 use crate::flink::options;
 use crate::flink::target::Discovery;
 use crate::report::Severity;
@@ -69,10 +68,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let checkpointing = &subject.settings.checkpointing;
     let is_on_in_job = subject.target.started.has_job_without_storage
         && known_compose_job_manager(subject).is_some();
-    // The cluster to which the gateway submits jobs has the directory.
+    // The cluster to which a client submits jobs has the directory.
     if !(checkpointing.is_on || is_on_in_job)
         || is_reported_elsewhere(subject)
         || subject.is_for_sql_gateway()
+        || is_client_of_cluster_with_directory(subject)
     {
         return;
     }
@@ -135,4 +135,17 @@ fn is_reactive_example(subject: &Subject<'_>) -> bool {
 fn is_reported_elsewhere(subject: &Subject<'_>) -> bool {
     let is_refused = super::cp005_refused_checkpoint_dir::missing(subject).is_some();
     is_refused || super::cp008_checkpoints_in_memory::cause(subject).is_some()
+}
+
+/// True for a service without a known process, if its compose file names a directory elsewhere.
+fn is_client_of_cluster_with_directory(subject: &Subject<'_>) -> bool {
+    let mut lines = subject
+        .source
+        .text
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'));
+    subject.is_embedded
+        && subject.target.started.processes.is_empty()
+        && is_in_compose(subject)
+        && lines.any(|line| contains_any(line, &options::CHECKPOINTS))
 }

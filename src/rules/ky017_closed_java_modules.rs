@@ -18,6 +18,7 @@ Flink uses by reflection. Flink's own configuration file has these options. A fi
 and `FLINK_PROPERTIES` must not replace this option.
 
 With a compose file, this is an info if the repository has jobs, and none of them has a collection or a similar type.
+A FlinkDeployment is not checked, because the operator's defaults can open the packages.
 
 ## Why it matters
 JobManager and TaskManager start. But each job with a type that Kryo serialises fails:

@@ -14,8 +14,9 @@ pub(super) static RULE: Rule = Rule {
 The jars in the variable `ENABLE_BUILT_IN_PLUGINS` of containers with an image of the Flink project. The name of each jar
 ends with the Flink version, patch release included. `flink:latest` has no jar of Flink 1.
 
-If a compose file builds its image `FROM flink`, the rule also checks the jars that `cp` and `mv` take out of `opt`. For a pod
-with another image, the base of the repository's Dockerfiles counts, if they agree on one with the minor version of the jars.
+If a compose file builds its image `FROM flink`, the variable can also be an `ENV`, and the rule checks the jars that `cp` and
+`mv` take out of `opt`. A value in an `env_file` is not checked.
+For a pod with another image, the base of the repository's Dockerfiles counts, if they agree on one with the minor version of the jars.
 
 ## Why it matters
 The start script of the image prints `Plugin ... does not exist. Exiting.`, and no process of Flink starts.

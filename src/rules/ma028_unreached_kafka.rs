@@ -15,7 +15,7 @@ The addresses of Kafka in the jobs around a compose file. The rule reports the f
 
 - a broker of the file, at a port for which `KAFKA_ADVERTISED_LISTENERS` names `localhost`, or at which it does not listen
   (for the image `wurstmeister/kafka`, `KAFKA_ADVERTISED_HOST_NAME` counts, too, and for Redpanda `--advertise-kafka-addr`);
-- a broker that has no network in common with the TaskManager;
+- a broker that has no network in common with the TaskManager, if the job is submitted or mounted;
 - a name that no service has;
 - `localhost`, if a command submits this job to the containers, or if they get its jar or SQL file. Other jobs can be meant for the
   developer's machine. If another job has a working address, a command in a container must name this one.

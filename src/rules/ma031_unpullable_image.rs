@@ -66,8 +66,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 format!(
                     "no command or service in this repository builds the image `{name}`, and its name has no owner or registry: it only starts on a machine that already has it"
                 ),
-                "add `build` with its Dockerfile, or write the name under which it is published"
-                    .to_owned(),
+                "add `build` with its Dockerfile, or write the name under which it is published; if it is the base behind `FROM`, build it first in a script".to_owned(),
             ),
             FaultKind::MovedBitnamiImage => (
                 "Bitnami has removed the versions of `bitnami/flink` from Docker Hub: the image only starts on a machine that already has it".to_owned(),

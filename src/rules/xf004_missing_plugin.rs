@@ -27,6 +27,8 @@ HDFS needs Hadoop's jars. The images have none, so the variable `HADOOP_CLASSPAT
 is silent about HDFS, because that variable can be set where the process is started. A fixed `hdfs://` path for checkpoints also
 counts in the code of a job that a command submits to the cluster of a compose file.
 
+In a compose file, the TaskManagers need the plugin for the checkpoints, too. For pods, fctl checks only the JobManager.
+
 ## Why it matters
 `Could not find a file system implementation for scheme 's3'`: the JobManager does not start, or each job with
 checkpoints fails.
@@ -78,6 +80,7 @@ pub fn has_plugin(scheme: &str, version: Version) -> bool {
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     report_jobs(subject, findings);
+    report_task_managers(subject, findings);
 
     let in_flink_home = subject.target.neighbours.jars.as_ref();
     let Some(jars) = in_flink_home.or_else(|| container_plugins(subject)) else {
@@ -163,6 +166,20 @@ fn report_jobs(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 }
 
+fn report_task_managers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        if let FaultKind::PluginOnlyInJobManager { scheme } = &fault.kind {
+            let message = format!(
+                "only the JobManager has the plugin for {scheme}://: jobs with checkpoints fail on this TaskManager"
+            );
+            findings
+                .at(Severity::Warning, fault.place, message)
+                .also(fault.other_places.iter().copied(), "the same here")
+                .help("give it the plugin in the same way as the JobManager: with ENABLE_BUILT_IN_PLUGINS, its image or a volume");
+        }
+    }
+}
+
 fn report_absent_hadoop(findings: &mut Findings<'_>, entry: &Entry, scheme: &str) {
     let message = format!("the image of Flink has no Hadoop: Flink cannot open {scheme}://");
     findings
@@ -207,7 +224,8 @@ fn opens_with_hadoop(subject: &Subject<'_>, scheme: &str) -> bool {
     allowed.split([';', ',']).any(|name| name.trim() == scheme)
 }
 
-fn has_jar(jars: &[String], scheme: &str, plugins: &[&str]) -> bool {
+/// True if one of these jars is a plugin for the scheme.
+pub fn has_jar(jars: &[String], scheme: &str, plugins: &[&str]) -> bool {
     // From 2.3 on, there is a third plugin for S3, which Flink does not propose.
     let native = scheme.starts_with("s3").then_some("flink-s3-fs-native");
     let mut names = plugins.iter().copied().chain(native);

@@ -1,6 +1,7 @@
 //! XF005: the JobManager and the TaskManagers of one file look for the leader in different places.
 
 use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::FaultKind;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -13,6 +14,9 @@ pub(super) static RULE: Rule = Rule {
 The `FLINK_PROPERTIES` of one compose file or manifest. The TaskManagers must have the same `jobmanager.rpc.address` as
 the JobManager or, with high availability, the same HA mode, quorum string, root path and cluster-id. fctl recognizes
 the services by their names: `jobmanager`, `taskmanager`.
+
+If one of the two lacks that address, fctl compares only the mode and the cluster-id of ZooKeeper HA. It does so for the
+services of a compose file whose options it knows completely, from `FLINK_PROPERTIES` or from a mounted file.
 
 ## Why it matters
 A TaskManager without the HA options calls the JobManager by its address. With high availability, the JobManager does
@@ -41,6 +45,19 @@ All.",
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        if let FaultKind::OtherElection { options } = fault.kind {
+            findings
+                .at(Severity::Error, fault.place, "this TaskManager does not look for the leader where the JobManager registers in ZooKeeper: it adds no slots")
+                .also(fault.other_places.iter().copied(), "the same here")
+                .help(format!("give it the same {options} as the JobManager"));
+        }
+    }
+
+    compare_properties(subject, findings);
+}
+
+fn compare_properties(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     // The TaskManager reads the address in its mounted file instead.
     let is_read = !subject.target.started.is_ignored;
     let Some((own, others)) = subject.relatives().filter(|_| is_read) else {

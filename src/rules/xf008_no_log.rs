@@ -53,9 +53,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let mut processes = started.processes.iter();
     let is_read = processes.any(|process| {
         let is_config_map = matches!(process.config_source, ConfigSource::ConfigMap(_));
+        // An item of the volume can rename any key that is not YAML to the file for the log.
         process.image_maker != ImageMaker::Bitnami
             && process.only_mounted_file().is_none()
-            && process.listed_keys.is_empty()
+            && process.listed_keys.iter().all(|key| key.ends_with(".yaml"))
             && !process.mounts_log_file()
             && (is_config_map && lacks_key || object.is_none() && started.lacks_log_file)
     });
@@ -72,6 +73,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let mut processes = started.processes.iter();
     let help = if processes.any(|process| process.mounts_file_elsewhere()) {
         "mount the configuration file into /opt/flink/conf, and delete FLINK_CONF_DIR".to_owned()
+    } else if started
+        .processes
+        .iter()
+        .any(|process| !process.listed_keys.is_empty())
+    {
+        "copy this file from /opt/flink/conf of the image into the ConfigMap, and add it to `items` of each volume".to_owned()
     } else {
         format!(
             "copy this file from /opt/flink/conf of the image into the {place}, or mount its files one by one"

@@ -7,6 +7,7 @@ use crate::config::manifest::FaultKind;
 use crate::config::masters::is_loopback;
 use crate::flink::options::{STORAGE_DIR, recovery_directories};
 use crate::flink::path::Path;
+use crate::flink::target::Completeness;
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -166,10 +167,23 @@ fn bucket_problem(subject: &Subject<'_>, entry: &Entry) -> Option<(&'static str,
     ))
 }
 
+/// A patch, the values of a chart, a webhook that injects containers and some options can change the pods.
+fn is_deployment_without_sidecar(subject: &Subject<'_>) -> bool {
+    let mut keys = subject.config.entries.iter().map(|entry| &entry.key);
+    subject
+        .flink_deployment()
+        .is_some_and(|object| object.has_own_localhost)
+        && subject.target.completeness == Completeness::Complete
+        && !subject.source.is_rendered()
+        && !subject.source.text.contains("inject")
+        && !keys.any(|key| key.contains("pod-template") || key.contains("hostnetwork"))
+}
+
 fn check_loopback(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let started = &subject.target.started;
     let mut processes = started.processes.iter();
     let is_alone = started.has_own_localhost
+        || is_deployment_without_sidecar(subject)
         || !started.processes.is_empty() && processes.all(|process| process.has_own_localhost);
     // Another service of a compose file can join the network of this one.
     if !is_alone || subject.source.text.contains("network_mode") {

@@ -1,6 +1,7 @@
 //! A mistake gets the same finding if the files write it in another usual way.
 
 use crate::hidden_faults::{cluster, in_compose, with_options};
+use crate::missing_parts::{config_map, pod};
 use crate::plain_pods::findings;
 
 /// Flink would not start with this file.
@@ -62,4 +63,54 @@ fn a_container_that_only_waits_reads_no_file() {
     ] {
         assert!(check(line).is_empty(), "{line}");
     }
+}
+
+#[test]
+fn manifests_can_be_beside_their_job() {
+    let job = (
+        "src/main/scala/Wren.scala",
+        "import org.apache.flink.streaming.api.scala._\nStreamExecutionEnvironment.getExecutionEnvironment",
+    );
+    let manifest = pod("leader", "flink:2.0.0", "args: [jobmanager]");
+    let is_reported = |path| findings(&[job, (path, &manifest)]).contains("MA024");
+
+    assert!(is_reported("k8s/wren.yaml"));
+    assert!(!is_reported("other/k8s/wren.yaml"));
+}
+
+#[test]
+fn a_volume_can_list_its_files() {
+    let check = |items| {
+        let leader = pod(
+            "leader",
+            "flink:1.18.1",
+            "args: [jobmanager], volumeMounts: [{name: conf, mountPath: /opt/flink/conf}]",
+        );
+        let volume = format!(
+            "{{name: conf, configMap: {{name: conf, items: [{{key: flink-conf.yaml, path: flink-conf.yaml}}, {items}]}}}}"
+        );
+        let options = config_map("jobmanager.memory.process.size: 2g");
+        findings(&[(
+            "wren.yaml",
+            &format!("{options}  logging: a\n{leader}  volumes: [{volume}]\n"),
+        )])
+    };
+
+    assert!(check("").contains("add it to `items`"));
+    assert!(!check("{key: logging, path: log4j-console.properties}").contains("XF008"));
+}
+
+#[test]
+fn the_pods_of_the_operator_have_their_own_localhost() {
+    let is_reported = |pod| {
+        let manifest = format!(
+            "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nmetadata: {{name: wren}}\nspec:\n  image: flink:1.20\n  \
+             flinkVersion: v1_20\n  flinkConfiguration: {{s3.endpoint: 'http://localhost:9000'}}\n  podTemplate: {{spec: {{{pod}}}}}\n"
+        );
+        findings(&[("wren.yaml", &manifest)]).contains("XF010")
+    };
+
+    assert!(is_reported("containers: [{name: flink-main-container}]"));
+    assert!(!is_reported("containers: [{name: proxy, image: envoy}]"));
+    assert!(!is_reported("hostNetwork: true"));
 }

@@ -68,6 +68,7 @@ mod switchover_killed;
 mod switchover_none;
 mod switchover_split;
 mod takeover;
+mod unequal_processes;
 mod upgrades;
 mod watch;
 mod worlds;

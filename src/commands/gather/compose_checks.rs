@@ -11,7 +11,7 @@ use super::files_around::{
 };
 use super::hidden_defaults::hidden_defaults;
 use super::hidden_jars::lacks_flink_jars;
-use super::idle_entrypoint::idle_entrypoint;
+use super::idle_entrypoint::{ending_default_command, idle_entrypoint};
 use super::inherited_fault::is_based_on_flink;
 use super::job_checks::find_job_fault;
 use super::job_code::JobCode;
@@ -30,6 +30,7 @@ use super::service_file::ServiceFile;
 use super::start_directories::{may_move_tmp, unwritable_start_directories};
 use super::submitted_jobs::{client_in_other_file, submission_fault};
 use super::unbuilt_image::{is_unbuilt, may_provide_bitnami_image};
+use super::unequal_services::unequal_task_manager;
 use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
 use crate::config::manifest::{
@@ -76,6 +77,8 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
                 FaultKind::UnstartableScript { .. }
                     | FaultKind::IdleEntrypoint
                     | FaultKind::HiddenDefaults
+                    | FaultKind::OtherElection { .. }
+                    | FaultKind::PluginOnlyInJobManager { .. }
                     | FaultKind::Job(JobFault::NewerJava { .. } | JobFault::MissingClass { .. })
             )
         };
@@ -319,7 +322,9 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
             fault.kind = unstartable_script(file, service)
                 .or_else(|| own_start_fault(file, service))
                 .or_else(|| idle_entrypoint(file, service))
-                .or_else(|| hidden_defaults(file, service))?;
+                .or_else(|| hidden_defaults(file, service))
+                .or_else(|| ending_default_command(file, service))
+                .or_else(|| unequal_task_manager(file, service))?;
         }
         FaultKind::UncheckedScale { service } => fault.kind = scaling_fault(file, service)?,
         FaultKind::UncheckedJars => *fault = missing_jar(file, fault.place)?,

@@ -14,8 +14,9 @@ use super::repository_lines::may_have_line;
 use super::unexplained_copy::unexplained_copy;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::manifest::{
-    ContainerFault, DerivedImage, FaultKind, ImageFault, ImageVersion, Refusal, WorkloadFault,
-    build_failures, contains_any, file_name, local_name, rpc_generation, shell_in_copy,
+    ContainerFault, DerivedImage, FaultKind, ImageFault, ImageVersion, PLUGINS_VARIABLE, Refusal,
+    WorkloadFault, absent_plugins_of_build, build_failures, contains_any, file_name, local_name,
+    rpc_generation, shell_in_copy,
 };
 use crate::io::{Bounds, ConfigFile};
 use std::path::Path;
@@ -94,7 +95,8 @@ fn faults_of_build(file: &ConfigFile, container: &DescribedContainer) -> Vec<Fau
         .or_else(|| conflicting_packages(container, bounds).map(FaultKind::from))
         .or_else(|| local_base(container))
         .or_else(|| connector_as_plugin(file, container))
-        .or_else(|| new_setuptools(container, bounds).map(FaultKind::from));
+        .or_else(|| new_setuptools(container, bounds).map(FaultKind::from))
+        .or_else(|| absent_plugin(container, bounds));
     first.into_iter().chain(old_connectors).collect()
 }
 
@@ -126,6 +128,46 @@ fn may_write_to_kafka(file: &ConfigFile) -> bool {
                 &["FlinkKafkaProducer", "KafkaSink", "TableDescriptor"],
             ) || line.contains("connector") && contains_any(line, &["kafka'", "kafka\"", "kafka\\"])
         })
+}
+
+/// Reports a jar in `ENABLE_BUILT_IN_PLUGINS`, of the service or else of its Dockerfile, that the
+/// base does not have.
+fn absent_plugin(container: &DescribedContainer, bounds: &Bounds) -> Option<FaultKind> {
+    /// Ways to name the directory in which the start script looks for these jars.
+    const DIRECTORY: [&str; 6] = [" opt", "\"opt", "'opt", "./opt", "flink/opt", "flink\"/opt"];
+
+    let built = container.built_image.as_ref()?;
+    let process = container
+        .process
+        .as_ref()
+        .filter(|process| !process.is_prepared)?;
+    let export = format!("export {PLUGINS_VARIABLE}=");
+    let of_image = built
+        .steps
+        .iter()
+        .rev()
+        .find_map(|step| step.strip_prefix(&export));
+    let jars = container
+        .variables
+        .plugins
+        .as_deref()
+        .or(of_image.filter(|_| process.shows_arguments))?;
+
+    let mut fault = absent_plugins_of_build(jars, &container.official_base()?)?;
+    if let FaultKind::AbsentPlugin { help, .. } = &mut fault {
+        *help = format!("{help}; the variable {PLUGINS_VARIABLE} names the jars");
+    }
+
+    let image = DerivedImage::of(built)?;
+    let has_jars_of_base = image.shows_changes()
+        && built.has_literal_base(&read_text(container.dockerfile.as_deref()?)?)
+        && !image.mentions(&DIRECTORY)
+        && !container
+            .volumes
+            .iter()
+            .any(|volume| contains_any(&volume.target, &DIRECTORY))
+        && !container.may_have_other_volumes(bounds);
+    has_jars_of_base.then_some(fault)
 }
 
 /// A base with Flink that no registry has. `is_confirmed` checks whether the repository builds it.

@@ -1,10 +1,11 @@
-//! Finds services whose entry point only waits, although their command names a process of Flink.
+//! Finds services whose entry point only waits, or whose Dockerfile has a command that ends at once.
 
 use super::containers::{DescribedContainer, read_text, services_of};
 use super::readers::find_service;
+use super::repository_lines::may_have_line;
 use super::started_command::{StartedCommand, project_file};
 use super::unstartable_script::may_replace_copy;
-use crate::config::manifest::{FaultKind, file_name, is_shell};
+use crate::config::manifest::{DerivedImage, FaultKind, ending_command, file_name, is_shell};
 use crate::io::{Bounds, ConfigFile};
 
 /// `file` is the compose file.
@@ -41,6 +42,32 @@ pub(super) fn idle_entrypoint(file: &ConfigFile, service: &str) -> Option<FaultK
     is_idle.then_some(FaultKind::IdleEntrypoint)
 }
 
+/// Reports a service that runs `CMD start-cluster.sh` or a similar command of its Dockerfile.
+pub(super) fn ending_default_command(file: &ConfigFile, service: &str) -> Option<FaultKind> {
+    let container = find_service(file, service).filter(|c| c.variables.command.is_empty())?;
+    let image = DerivedImage::of(container.built_image.as_ref()?)?;
+    let command = StartedCommand::of(&container);
+    let words: Vec<&str> = command.words.iter().map(String::as_str).collect();
+    let fault = ending_command(&words)?;
+
+    // A service can be a client, a place for an editor, or only build the image of the others.
+    let may_need_no_command = services_of(&container.path, &file.bounds)
+        .iter()
+        .any(|other| other.starts_job_manager())
+        || may_have_line(file, |line| line.contains("overrideCommand"));
+
+    // The project can have a script of its own with the same name.
+    let is_of_flink = image.keeps_programs()
+        && !image.mentions(&[".sh"])
+        && !container
+            .files
+            .iter()
+            .any(|given| given.path.contains("/bin") || given.path.ends_with(".sh"))
+        && command.script(&file.bounds).is_none();
+    (is_of_flink && !may_need_no_command && !container.may_have_other_volumes(&file.bounds))
+        .then_some(fault)
+}
+
 /// The text of a script of the project. `None` if the Dockerfile can change or replace it.
 fn unchanged_script(container: &DescribedContainer, path: &str, bounds: &Bounds) -> Option<String> {
     let script = project_file(container, path, bounds)?;
@@ -57,7 +84,7 @@ fn unchanged_script(container: &DescribedContainer, path: &str, bounds: &Bounds)
 }
 
 /// True if a script waits for ever before it has started any program.
-fn only_waits(script: &str) -> bool {
+pub(super) fn only_waits(script: &str) -> bool {
     let starts_nothing = |line: &&str| {
         let is_plain = !line.contains(['&', ';', '|', '`', '(', '\\']);
         line.is_empty()

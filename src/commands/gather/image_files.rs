@@ -236,6 +236,17 @@ pub(super) fn maven_names_differ(file: &ConfigFile, jar: &str) -> bool {
     jar.ends_with(".jar") && !builds.all.is_empty() && builds.all.iter().all(has_other_name)
 }
 
+/// True if Maven writes only another version of this jar into its directory `target`.
+pub(super) fn maven_version_differs(file: &ConfigFile, jar: &Path) -> bool {
+    JobBuilds::around(file).all.iter().any(|build| {
+        jar.parent() == Some(&build.directory.join("target"))
+            && build
+                .jar
+                .is_other_version(file_name(&jar.to_string_lossy()))
+            && lacks_words(&build.directory.join("pom.xml"), &RENAMING_TEXTS)
+    })
+}
+
 fn lacks_words(path: &Path, words: &[&str]) -> bool {
     read_text(path).is_some_and(|text| !contains_any(&text, words))
 }

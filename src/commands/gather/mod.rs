@@ -124,6 +124,7 @@ mod storage_options;
 mod submitted_file;
 mod submitted_jobs;
 mod unbuilt_image;
+mod unequal_services;
 mod unexplained_copy;
 mod unknown_host;
 mod unstartable_script;

@@ -20,7 +20,18 @@ pub(super) fn old_job_fault(file: &ConfigFile, image: &str) -> Option<FaultKind>
     // cluster.
     if !ImageVersion::of(image)?.is_latest() {
         let manifest = file.bounds.real_path(file.file.as_deref()?)?;
-        project_of(&manifest).filter(|project| path.starts_with(project))?;
+        let project = project_of(&manifest)?;
+        let has_only_manifests = ["k8s", "kubernetes", "manifests"]
+            .iter()
+            .any(|name| project.ends_with(name));
+        let root = if has_only_manifests {
+            project.parent()?
+        } else {
+            project
+        };
+        if !path.starts_with(root) {
+            return None;
+        }
     }
 
     let builds = JobBuilds::around(file);

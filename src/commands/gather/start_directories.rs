@@ -5,7 +5,8 @@ use super::containers::{DescribedContainer, read_text};
 use super::files_around::{any_file_around, is_script, is_yaml};
 use super::service_directories::root_volume_at;
 use crate::config::manifest::{
-    ContainerFault, Disk, FaultKind, contains_any, first_local_directory, is_only_for_root,
+    ContainerFault, DerivedImage, Disk, FaultKind, contains_any, first_local_directory,
+    is_only_for_root,
 };
 use crate::config::placeholder::has_placeholder;
 use crate::config::{Config, Entry};
@@ -110,7 +111,13 @@ fn is_for_root_in_image(container: &DescribedContainer, path: &str) -> bool {
         return false;
     };
 
-    container.has_official_image
+    let top_directory = path.split('/').nth(1).unwrap_or("").to_lowercase();
+    let derived = container.built_image.as_ref().and_then(DerivedImage::of);
+    let keeps_owner = derived.is_some_and(|image| {
+        image.shows_changes() && !image.mentions(&[&top_directory, "chmod", "chown", "usermod"])
+    });
+
+    (container.has_official_image || keeps_owner)
         && !process.is_prepared
         && !container.variables.has_entrypoint
         && container

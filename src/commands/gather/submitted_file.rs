@@ -4,7 +4,7 @@
 use super::containers::{DescribedContainer, normalized, read_text};
 use super::exercise::may_be_exercise;
 use super::files_around::has_word;
-use super::image_files::{ImageFiles, Presence, maven_names_differ};
+use super::image_files::{ImageFiles, Presence, maven_names_differ, maven_version_differs};
 use super::image_source::ImageSource;
 use super::jar_sources::may_fetch_jars;
 use super::job_builds::JobBuilds;
@@ -221,6 +221,11 @@ fn is_built_under_other_name(file: &ConfigFile, missing: &Path) -> bool {
     });
 
     is_output_of_maven && maven_names_differ(file, file_name(&missing.to_string_lossy()))
+        || maven_version_differs(file, missing)
+            && !is_in_git(file, missing)
+            && !may_have_line(file, |line| {
+                contains_any(line, &["git checkout", "git switch", "versions:set"])
+            })
         || renamed_jar(file, missing).is_some()
 }
 
@@ -315,13 +320,23 @@ fn may_bring_files(file: &ConfigFile, container: &DescribedContainer) -> bool {
 /// True if the command of the container, or any line of the repository, can add a file with this
 /// name.
 fn may_arrive_later(file: &ConfigFile, container: &DescribedContainer, name: &str) -> bool {
+    // The caller has followed these copies.
+    let dockerfile = container
+        .dockerfile
+        .as_deref()
+        .and_then(read_text)
+        .unwrap_or_default();
+    let is_known_copy = |line: &str| line.starts_with("COPY ") && dockerfile.contains(line);
+
     may_bring_files(file, container)
         || may_have_line(file, |line| {
             let before_client = line
                 .rsplit_once("flink run")
                 .or_else(|| line.rsplit_once("standalone-job "))
                 .map_or(line, |(before, _)| before);
-            before_client.contains(name) && !before_client.starts_with("-py")
+            before_client.contains(name)
+                && !before_client.starts_with("-py")
+                && !is_known_copy(line)
                 || contains_any(line, &["docker", "compose", "podman", "target/", "$("])
                     && ["cp", "mv"].iter().any(|word| has_word(line, word))
         })

@@ -1,10 +1,12 @@
 //! Plain configuration files that no container gets, although a compose file around them starts Flink.
 
 use super::containers::{DescribedContainer, ImageOrigin, Levels, MEANT_NAMES, around, read_text};
+use super::idle_entrypoint::only_waits;
 use super::job_code::JobCode;
 use super::mount_advice::how_to_use_text;
+use super::repository_lines::may_have_line;
 use super::service_file::ServiceFile;
-use crate::config::dockerfile::command_words;
+use super::started_command::StartedCommand;
 use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker, ImageVersion, contains_any};
 use crate::config::masters::is_loopback;
 use crate::config::{Config, Entry};
@@ -85,7 +87,9 @@ pub(super) fn unused_role(
     let built: HashSet<&Path> = services.filter_map(|c| c.dockerfile.as_deref()).collect();
     let containers = all().filter(|c| !c.service.is_empty() || !built.contains(c.path.as_path()));
     let mut all = containers.clone();
-    if all.any(|container| may_use(container, real_path, name)) {
+    if all.any(|container| {
+        may_use(container, real_path, name) && !waits_without_file(container, file, real_path)
+    }) {
         return None;
     }
 
@@ -211,10 +215,6 @@ fn has_usual_name(container: &DescribedContainer) -> bool {
 
 /// True if a container can read the file at another place than the usual one.
 fn may_use(container: &DescribedContainer, file: &Path, name: &str) -> bool {
-    if waits_without_file(container, file, name) {
-        return false;
-    }
-
     // Other programs do not read it, and the start script of the image knows only one directory.
     let may_be_built_with_flink = || {
         let dockerfile = container.dockerfile.as_deref().and_then(read_text);
@@ -229,30 +229,24 @@ fn may_use(container: &DescribedContainer, file: &Path, name: &str) -> bool {
 }
 
 /// True for a service that only waits for a developer, if nothing leads its Flink to the file.
-fn waits_without_file(container: &DescribedContainer, file: &Path, name: &str) -> bool {
-    let (Some(image), variables) = (&container.built_image, &container.variables) else {
+fn waits_without_file(container: &DescribedContainer, file: &ConfigFile, real_path: &Path) -> bool {
+    let Some(image) = &container.built_image else {
         return false;
     };
-    let command = match &image.command {
-        Some(text) if variables.command.is_empty() => command_words(text).join(" "),
-        _ => variables.command.join(" "),
-    };
-    let only_waits = image.entrypoint.is_none()
-        && ["sleep infinity", "tail -f /dev/null"]
-            .contains(&command.trim_start_matches("/bin/sh -c "));
+    let command = StartedCommand::of(container).words.join(" ");
 
     // `echo` only adds options to the image's own file.
-    let can_use_file = |step: &String| {
-        step.contains("FLINK_CONF") || step.contains("conf") && !step.starts_with("echo ")
-    };
-    only_waits
-        && variables.config_directory.is_none()
-        && !file.ends_with(format!("conf/{name}"))
+    let can_use_file = |step: &String| step.contains("conf") && !step.starts_with("echo ");
+    only_waits(command.trim_start_matches("/bin/sh -c "))
+        && !real_path.with_file_name("").ends_with("conf")
         && !container
             .files
             .iter()
             .any(|given| given.path.contains("conf"))
         && !image.steps.iter().any(can_use_file)
+        && !may_have_line(file, |line| {
+            contains_any(line, &["FLINK_CONF_DIR", "env_file"])
+        })
 }
 
 /// False if the container can have files that fctl does not see.

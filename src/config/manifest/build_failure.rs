@@ -98,7 +98,11 @@ fn missing_pip(image: &BuiltImage) -> Option<ImageFault> {
         "uv",
     ];
 
-    let is_pip = |step: &&String| step.starts_with("pip ") || step.starts_with("pip3 ");
+    let is_pip = |step: &&String| {
+        ["pip ", "pip3 ", "python3 -m pip "]
+            .iter()
+            .any(|start| step.starts_with(start))
+    };
     let call = image.required_steps.iter().find(is_pip)?;
 
     let mut earlier = image.steps.iter().take_while(|step| *step != call);

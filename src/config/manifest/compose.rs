@@ -10,6 +10,7 @@ use super::memory_limit::MemoryLimit;
 use super::mount_text::mount_parts;
 use super::names::PROPERTIES;
 use super::placed_text::PlacedText;
+use super::plugin_jar::PLUGINS_VARIABLE;
 use super::process::{ConfigSource, Disk, FlinkProcess, ImageMaker, ProcessMount};
 use super::process_variables::{Variable, read_variables};
 use super::properties;
@@ -77,6 +78,10 @@ pub struct ComposeVariables {
     pub has_entrypoint: bool,
     /// True if `TASK_MANAGER_NUMBER_OF_TASK_SLOTS` is set.
     pub sets_slots: bool,
+    /// `ENABLE_BUILT_IN_PLUGINS`, as it is written. Empty if the value comes from the environment.
+    pub plugins: Option<String>,
+    /// True if a volume, a config or a secret can replace the file into which the script writes.
+    pub has_other_config: bool,
     /// `FLINK_CONF_DIR`
     pub config_directory: Option<String>,
     /// The program with which the service replaces the start script.
@@ -117,6 +122,10 @@ impl ComposeVariables {
             sets_slots: setup
                 .value_of("TASK_MANAGER_NUMBER_OF_TASK_SLOTS")
                 .is_some(),
+            plugins: setup
+                .variable(PLUGINS_VARIABLE)
+                .map(|variable| variable.value.unwrap_or("").to_owned()),
+            has_other_config: has_other_config(service),
             config_directory: value_of("FLINK_CONF_DIR"),
             entrypoint: setup.entrypoint.first().map(|word| word.text.clone()),
             command: first_words(command.map(|word| word.text.as_str())),
@@ -351,7 +360,7 @@ pub(super) fn read_service(
     file: &ComposeFile,
 ) -> Option<FlinkProcess> {
     let mounts: Vec<ProcessMount> = list(service, "volumes").filter_map(compose_mount).collect();
-    let has_other_config = file.is_built(service) || has_other_config(service, &mounts);
+    let has_other_config = file.is_built(service) || has_other_config(service);
     let mut setup = read_setup(service);
     if let Some(arguments) = same_start(&setup) {
         setup.arguments = arguments;
@@ -415,14 +424,14 @@ fn read_setup(service: Part<'_>) -> ContainerSetup<'_> {
 
 /// True if the service can have another configuration file than its image, from a volume or from
 /// `configs`.
-fn has_other_config(service: Part<'_>, mounts: &[ProcessMount]) -> bool {
-    let mut mount_paths = mounts.iter().map(|mount| mount.path.as_str());
+fn has_other_config(service: Part<'_>) -> bool {
+    let mut mounts = list(service, "volumes").filter_map(compose_mount);
     let mut config_paths = ["configs", "secrets"]
         .into_iter()
         .flat_map(|key| list(service, key))
         .filter_map(|config| config.get("target")?.text());
     service.get("volumes_from").is_some()
-        || mount_paths.any(covers_config)
+        || mounts.any(|mount| covers_config(&mount.path))
         || config_paths.any(covers_config)
 }
 

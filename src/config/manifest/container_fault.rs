@@ -148,6 +148,14 @@ pub enum FaultKind {
     JobManagerAsEntrypoint,
     /// The command of a service names a process of Flink, but its entry point only waits.
     IdleEntrypoint,
+    /// A TaskManager differs from its JobManager in these `options`.
+    OtherElection {
+        options: &'static str,
+    },
+    /// A TaskManager lacks the plugin with which its JobManager opens the checkpoints.
+    PluginOnlyInJobManager {
+        scheme: String,
+    },
     /// The Dockerfile creates a `flink-conf.yaml`, which hides the memory sizes in `config.yaml`.
     HiddenDefaults,
     /// This directory of the host is mounted over Flink's `lib`, and lacks `flink-dist`.

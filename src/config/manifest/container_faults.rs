@@ -23,6 +23,7 @@ use super::leader_options::turns_on_ha;
 use super::link_deployments::{add_operator_plugins, move_faults_of_deployments};
 use super::local_image::local_image;
 use super::lost_argument::{colon_in_command, lost_argument, option_without_flag};
+use super::names::PROPERTIES;
 use super::plugin_jar::absent_plugins;
 use super::process::{ConfigSource, ImageMaker};
 use super::published_images::unpublished_tag;
@@ -282,7 +283,8 @@ fn unchecked_jars(container: &FlinkContainer) -> Option<ContainerFault> {
 /// The services whose Dockerfiles and scripts the caller reads. Beside a service of Flink, a built
 /// image with any name can have a client.
 fn unchecked_services(all: &[FlinkContainer]) -> Vec<ContainerFault> {
-    if !all.iter().any(FlinkContainer::is_of_flink) {
+    let has_options = |container: &FlinkContainer| container.variable(PROPERTIES).is_some();
+    if !all.iter().any(|c| c.is_of_flink() || has_options(c)) {
         return Vec::new();
     }
 

@@ -78,7 +78,7 @@ pub(super) fn start_fault(
             .or_else(|| invented_script(container, &texts))
             .or_else(|| job_without_jar(container))
             .or_else(|| role_in_shell(last_command?))
-            .or_else(|| ended_command(last_command.unwrap_or(&texts)))
+            .or_else(|| ending_command(&texts))
             .or_else(|| action_as_address(&words))
             .or_else(|| skipped_variable(container).filter(|_| !container.is_built))
     };
@@ -291,8 +291,13 @@ fn role_in_shell(command: &[&str]) -> Option<FaultKind> {
     })
 }
 
+/// The fault of a command that ends at once, also as the last one of `bash -c`.
+pub fn ending_command(texts: &[&str]) -> Option<FaultKind> {
+    background_start(last_shell_command(texts).as_deref().unwrap_or(texts))
+}
+
 /// Commands that end as soon as they have started a process in the background.
-fn ended_command(texts: &[&str]) -> Option<FaultKind> {
+fn background_start(texts: &[&str]) -> Option<FaultKind> {
     let after_entrypoint = match texts {
         [first, rest @ ..] if first.ends_with("docker-entrypoint.sh") => rest,
         all => all,

@@ -255,14 +255,15 @@ impl<'a> DerivedImage<'a> {
     }
 
     /// False if a script, an archive or a copied directory can change Flink's files.
-    pub(super) fn shows_changes(self) -> bool {
+    pub fn shows_changes(self) -> bool {
         let mut copies = self.image.copies.iter().chain(&self.image.stage_copies);
         self.keeps_start_script()
             && !self.image.steps.iter().any(|step| hides_changes(step))
             && !copies.any(may_replace_directories)
     }
 
-    pub(super) fn mentions(self, words: &[&str]) -> bool {
+    /// True if a step or a copy has one of these texts, which are in lower case.
+    pub fn mentions(self, words: &[&str]) -> bool {
         self.texts().any(|text| contains_any(&text, words))
     }
 

@@ -155,6 +155,7 @@ pub use container_fault::{
     Refusal, ScriptFault, ServiceFault,
 };
 pub use container_faults::merge_same;
+pub use container_start::ending_command;
 pub use container_user::ContainerUser;
 pub use derived_image::DerivedImage;
 pub use dockerfile_faults::{
@@ -187,7 +188,7 @@ pub use patches::Patches;
 pub use permissions::{AccessRules, FOR_HA, FOR_TASK_MANAGERS, Permission, cluster_roles_for_ha};
 pub use placed_text::PlacedText;
 pub use plain_jars::is_directory_for_jars;
-pub use plugin_jar::absent_plugins_of_base;
+pub use plugin_jar::{PLUGINS_VARIABLE, absent_plugins_of_base, absent_plugins_of_build};
 pub use pod_templates::MERGE_BY_NAME;
 pub use probe::{ClosedPort, ContainerProbe};
 pub use probe_path::FOREIGN_PROBE_PATHS;

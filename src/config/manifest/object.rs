@@ -4,7 +4,9 @@ use super::container_fault::removed_api;
 use super::fields::{UnknownField, find_field, unknown_fields};
 use super::image::ImageVersion;
 use super::placed_text::PlacedText;
-use super::pod_templates::{JOB_MANAGER, MAIN_CONTAINER, TASK_MANAGER, find_in_pods, shows_pods};
+use super::pod_templates::{
+    JOB_MANAGER, MAIN_CONTAINER, TASK_MANAGER, find_in_pods, has_own_localhost, shows_pods,
+};
 use super::process::ImageMaker;
 use super::spec_options::{SpecOption, spec_options};
 use super::workload::{has_one_host, image_maker, is_on_desktop};
@@ -77,6 +79,8 @@ pub struct Object {
     pub(super) job_arguments: Vec<PlacedText>,
     /// True if `entryClass` or `args` start a Python job. Flink then does not open the jar.
     pub starts_python: bool,
+    /// True if no pod template adds a container, or the network of the host.
+    pub has_own_localhost: bool,
     /// `spec.deploymentName` of a FlinkSessionJob.
     pub deployment_name: Option<PlacedText>,
     /// The cluster of a FlinkSessionJob, if it is in the same file or in one around it.
@@ -226,6 +230,7 @@ impl Object {
             savepoint_nonce: text("job.savepointTriggerNonce"),
             entry_class: text("job.entryClass"),
             job_arguments: spec.map_or_else(Vec::new, job_arguments),
+            has_own_localhost: spec.is_some_and(has_own_localhost),
             starts_python: spec.is_some_and(starts_python),
             deployment_name: text("deploymentName"),
             cluster: None,

@@ -8,7 +8,7 @@ use super::process::ImageMaker;
 use super::published_images::{PATCH_RELEASES, minor_version, patch};
 use super::workload_fault::WorkloadFault;
 
-const VARIABLE: &str = "ENABLE_BUILT_IN_PLUGINS";
+pub const PLUGINS_VARIABLE: &str = "ENABLE_BUILT_IN_PLUGINS";
 
 /// Minor versions that still get patch releases.
 const MOVING: [&str; 4] = ["1.20", "2.1", "2.2", "2.3"];
@@ -25,7 +25,7 @@ struct AbsentJar {
 
 /// The jars that the image of a container does not have. Those with the same cause are one fault.
 pub(super) fn absent_plugins(container: &FlinkContainer) -> Vec<ContainerFault> {
-    let Some(variable) = container.variable(VARIABLE) else {
+    let Some(variable) = container.variable(PLUGINS_VARIABLE) else {
         return Vec::new();
     };
     let kinds = match (container.image_maker, &container.image_version) {
@@ -50,6 +50,11 @@ pub(super) fn absent_plugins(container: &FlinkContainer) -> Vec<ContainerFault> 
 /// version: only that shows that the Dockerfile belongs to the pod.
 pub fn absent_plugins_of_base(jars: &str, base: &ImageVersion) -> Option<FaultKind> {
     let is_related = jars.contains(&format!("-{}.", minor_version(&base.release)));
+    absent_plugins_of_build(jars, base).filter(|_| is_related)
+}
+
+/// The fault of a container whose image is built from `base`.
+pub fn absent_plugins_of_build(jars: &str, base: &ImageVersion) -> Option<FaultKind> {
     let mut fault = absent_jars(jars, base).into_iter().next()?;
     let FaultKind::AbsentPlugin {
         reason: reason @ PluginFault::OtherVersion,
@@ -63,7 +68,7 @@ pub fn absent_plugins_of_base(jars: &str, base: &ImageVersion) -> Option<FaultKi
     *reason = PluginFault::OtherVersionInBase;
     // In the place of the pod's image, Flink's would lack what the Dockerfile adds.
     *help = help.replace(USE_IMAGE, "base the Dockerfile on");
-    (is_related && base.is_official).then_some(fault)
+    base.is_official.then_some(fault)
 }
 
 /// `jars` is the value of the variable.

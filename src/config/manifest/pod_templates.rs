@@ -1,6 +1,7 @@
 //! The pod templates of a FlinkDeployment, merged as in the operator's
 //! `FlinkUtils.mergePodTemplates`.
 
+use super::pod_network::uses_host_network;
 use super::workload::list;
 use crate::config::value::parse_bool;
 use crate::config::yaml::document::Part;
@@ -200,4 +201,17 @@ impl<'a> Merged<'a> {
 
 pub(super) fn name_of(entry: Part<'_>) -> Option<&str> {
     entry.get("name")?.text()
+}
+
+/// True if the pods of a FlinkDeployment have their own network, and only Flink's container.
+pub(super) fn has_own_localhost(spec: Part<'_>) -> bool {
+    let mut pods = templates(spec).filter_map(|template| template.get("spec"));
+    shows_pods(spec)
+        && pods.all(|pod| {
+            !uses_host_network(pod)
+                && list(pod, "containers").all(|container| {
+                    container.get("name").and_then(Part::text) == Some(MAIN_CONTAINER)
+                })
+                && list(pod, "initContainers").all(|init| init.get("restartPolicy").is_none())
+        })
 }

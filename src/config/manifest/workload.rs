@@ -504,7 +504,7 @@ impl ContainerSetup<'_> {
         }
     }
 
-    fn variable(&self, name: &str) -> Option<&Variable<'_>> {
+    pub(super) fn variable(&self, name: &str) -> Option<&Variable<'_>> {
         let mut variables = self.variables.iter();
         variables.rfind(|variable| variable.name == name)
     }
