@@ -141,6 +141,15 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
     if let Some(version) = subject.target.older_version() {
         report_older_version(version, findings);
+        // Lyft's operator calculates the heap sizes itself.
+        if subject
+            .target
+            .object
+            .as_ref()
+            .is_some_and(|object| object.kind == "FlinkApplication")
+        {
+            return;
+        }
         for process in ["jobmanager", "taskmanager"] {
             check_size(subject, version, process, findings);
         }

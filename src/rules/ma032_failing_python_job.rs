@@ -143,7 +143,7 @@ fn texts(fault: &PythonFault) -> (String, String) {
         ),
         PythonFault::OutputOfContext => (
             "the context of PyFlink has no `output`: this call fails, and the side output gets nothing",
-            "write `yield tag, value`, `yield` the other results too, and read the tag with `get_side_output`; that needs PyFlink 1.16 or later",
+            "write `yield tag, value`, `yield` the other results too, and read the tag with `get_side_output`; that needs PyFlink 1.16 or later; without a tag, write `yield value`",
         ),
         PythonFault::CollectOfContext => (
             "the context of PyFlink has no `collect`: this call fails",

@@ -68,6 +68,10 @@ fn right_place_text(option: &str, place: &OptionPlace) -> String {
         format!("write the options into {place_name}, without quotes around the values")
     } else if option.is_empty() {
         format!("write the options into {place_name}")
+    } else if option.contains(".memory.") {
+        format!(
+            "set `{option}` in {place_name}, and validate again: Flink does not start with a size that is too small"
+        )
     } else {
         format!("set `{option}` in {place_name}")
     }

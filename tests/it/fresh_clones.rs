@@ -9,7 +9,7 @@ fn a_local_image_needs_a_build() {
     let compose = cluster("wren-flink:3", "");
     expect![[r#"
         warning MA031: no command or service in this repository builds the image `wren-flink`, and its name has no owner or registry: it only starts on a machine that already has it
-          add `build` with its Dockerfile, or write the name under which it is published"#]].assert_eq(&findings(&[("compose.yaml", &compose)]));
+          add `build` with its Dockerfile, or write the name under which it is published; if it is the base behind `FROM`, build it first in a script"#]].assert_eq(&findings(&[("compose.yaml", &compose)]));
 
     for other in [
         ("README.md", "Get wren-flink from the platform team."),

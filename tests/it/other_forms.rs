@@ -1,4 +1,4 @@
-//! A mistake gets the same finding if the files write it in another usual way.
+//! The findings stay right if the files say the same in another usual way.
 
 use crate::hidden_faults::{cluster, in_compose, with_options};
 use crate::missing_parts::{config_map, pod};
@@ -113,4 +113,61 @@ fn the_pods_of_the_operator_have_their_own_localhost() {
     assert!(is_reported("containers: [{name: flink-main-container}]"));
     assert!(!is_reported("containers: [{name: proxy, image: envoy}]"));
     assert!(!is_reported("hostNetwork: true"));
+}
+
+#[test]
+fn a_pod_with_its_own_script_has_a_version() {
+    let check = |image| {
+        let leader = pod(
+            "leader",
+            image,
+            "command: [/start.sh], volumeMounts: [{name: conf, mountPath: /opt/flink/conf}]",
+        );
+        let manifest = format!("{leader}  volumes: [{{name: conf, configMap: {{name: conf}}}}]\n");
+        findings(&[
+            ("leader.yaml", &manifest),
+            (
+                "conf.yaml",
+                &config_map("taskmanager.memory.off-heap: true"),
+            ),
+        ])
+    };
+
+    assert!(!check("flink:1.9").contains("KY003"));
+    assert!(check("flink:1.16").contains("Flink 1.16"));
+}
+
+#[test]
+fn a_submodule_can_have_the_missing_path() {
+    let context = cluster("build: ./birds/wren");
+    let mount = cluster("volumes: ['./birds/flink-conf.yaml:/opt/flink/conf/flink-conf.yaml']");
+    for compose in [context, mount] {
+        let is_reported = |path| {
+            let modules = format!("[submodule \"a\"]\n\tpath = {path}\n");
+            findings(&[("compose.yaml", &compose), (".gitmodules", &modules)]).contains("./birds")
+        };
+        assert!(is_reported("bird") && !is_reported("birds"), "{compose}");
+    }
+}
+
+#[test]
+fn the_operator_of_lyft_sets_the_heap() {
+    let is_reported = |kind| {
+        let manifest = format!(
+            "apiVersion: flink.k8s.io/v1beta1\nkind: {kind}\nmetadata: {{name: wren}}\nspec:\n  image: flink:1.8\n  flinkVersion: '1.8'\n  \
+             flinkConfig: {{taskmanager.memory.flink.size: 1g, state.backend: rocksdb, parallelism.default: 2}}\n"
+        );
+        findings(&[("wren.yaml", &manifest)]).contains("KY019")
+    };
+    assert!(is_reported("FlinkCluster") && !is_reported("FlinkApplication"));
+}
+
+#[test]
+fn a_search_skips_the_history_of_jobs() {
+    let job = "CREATE TABLE wren (order INT) WITH ('connector' = 'datagen');\n";
+    let is_reported =
+        |name: &str| findings(&[("compose.yaml", &cluster("")), (name, job)]).contains("MA033");
+
+    assert!(is_reported("wren.sql"));
+    assert!(!is_reported(&format!("temp_{}.sql", "0a".repeat(16))));
 }

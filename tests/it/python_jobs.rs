@@ -75,7 +75,7 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
         warning MA032: PyFlink gives this method no collector: the job fails when it calls the method
           delete this parameter, and emit each result with `yield value`
         warning MA032: the context of PyFlink has no `output`: this call fails, and the side output gets nothing
-          write `yield tag, value`, `yield` the other results too, and read the tag with `get_side_output`; that needs PyFlink 1.16 or later"#]].assert_eq(&all.join("\n"));
+          write `yield tag, value`, `yield` the other results too, and read the tag with `get_side_output`; that needs PyFlink 1.16 or later; without a tag, write `yield value`"#]].assert_eq(&all.join("\n"));
 }
 
 #[test]

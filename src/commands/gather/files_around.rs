@@ -47,6 +47,15 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
         && !any_file_around(path, bounds, is_program, gives_to_flink)
 }
 
+/// A clone has the files of a submodule only after a further command.
+pub(super) fn is_in_submodule(root: &Path, path: &Path, bounds: &Bounds) -> bool {
+    let list = Some(root.join(".gitmodules")).filter(|file| bounds.contain(file));
+    let text = list.as_deref().and_then(read_text).unwrap_or_default();
+
+    let mut settings = text.lines().filter_map(|line| line.split_once('='));
+    settings.any(|(key, value)| key.trim() == "path" && path.starts_with(root.join(value.trim())))
+}
+
 /// True if the repository of a compose file lacks a file, and nothing suggests that somebody creates it.
 /// `source` is relative to the compose file.
 pub(super) fn is_never_created(path: &Path, source: &str, bounds: &Bounds) -> bool {
@@ -101,6 +110,7 @@ pub(super) fn is_never_created(path: &Path, source: &str, bounds: &Bounds) -> bo
         })
     };
     !has_template
+        && !repository.is_some_and(|root| is_in_submodule(root, &wanted, bounds))
         && !any_file_around(path, bounds, is_script, writes_file)
         && !any_file_around(
             path,

@@ -97,7 +97,14 @@ fn versions_in(scope: &ProjectScope, language: JobLanguage) -> Vec<Version> {
         .to_vec()
 }
 
-/// True for a test, an old copy, and a file or example of PyFlink itself.
+/// True for a name with a hash or a UUID. Programs keep the history of their jobs in such files.
+fn has_generated_name(path: &str) -> bool {
+    file_name(path)
+        .split(['_', '.'])
+        .any(|word| word.len() >= 32 && word.chars().all(|c| c.is_ascii_hexdigit() || c == '-'))
+}
+
+/// True for a test, an old copy, a generated file, and a file or example of PyFlink itself.
 fn is_skipped(text: &FileText<'_>, scope: Option<&ProjectScope>) -> bool {
     let (Some(path), Some(ProjectScope::Tree(top))) = (
         text.file.bounds.real_path(Path::new(&text.file.given)),
@@ -108,6 +115,7 @@ fn is_skipped(text: &FileText<'_>, scope: Option<&ProjectScope>) -> bool {
 
     let mut levels = path.ancestors().take_while(|level| level != top);
     is_old_copy(&text.name)
+        || has_generated_name(&text.name)
         || text.name.ends_with(" copy.py")
         || file_name(&text.name)
             .split(['_', '.', ' '])

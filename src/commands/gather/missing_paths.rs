@@ -2,7 +2,7 @@
 
 use super::containers::{normalized, read_text};
 use super::copy_source::is_build_output;
-use super::files_around::is_never_created;
+use super::files_around::{is_in_submodule, is_never_created};
 use crate::io::Bounds;
 use ignore::gitignore::GitignoreBuilder;
 use std::path::Path;
@@ -10,10 +10,11 @@ use std::path::Path;
 /// True if the directory from which a service builds does not exist, although the whole repository is
 /// there. A copy of single files can lack it.
 pub(super) fn is_missing_context(compose_file: &Path, directory: &str, bounds: &Bounds) -> bool {
-    git_root(compose_file).is_some()
+    let path = normalized(&compose_file.with_file_name(directory));
+    git_root(compose_file).is_some_and(|root| !is_in_submodule(root, &path, bounds))
         && !compose_file.with_file_name(directory).exists()
         && !exists_from_root(compose_file, directory)
-        && !is_ignored_directory(&normalized(&compose_file.with_file_name(directory)), bounds)
+        && !is_ignored_directory(&path, bounds)
 }
 
 /// True if a `.gitignore` hides a directory. Users then create it, for example with a second clone.

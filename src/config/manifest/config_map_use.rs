@@ -67,16 +67,19 @@ fn config_map_mounts(pod: Part<'_>) -> impl Iterator<Item = (Part<'_>, Part<'_>)
     })
 }
 
+/// The `configMap` of the volume with Flink's configuration.
+pub(super) fn config_volume(pod: Part<'_>) -> Option<Part<'_>> {
+    let wanted = list(pod, "containers").find_map(|container| {
+        let mounts: Vec<Part<'_>> = list(container, "volumeMounts").collect();
+        config_mount(container, &mounts, container_image_maker(container)?)
+    })?;
+    config_map_mounts(pod).find_map(|(mount, volume)| (mount.id() == wanted.id()).then_some(volume))
+}
+
 /// The keys that the volumes and mounts of a pod name. The `items` of the volume with Flink's
 /// configuration are left out: they are reported at the ConfigMap.
 pub(super) fn needed_keys(pod: Part<'_>) -> Vec<NeededKey> {
-    let config_mount_id = list(pod, "containers").find_map(|container| {
-        let mounts: Vec<Part<'_>> = list(container, "volumeMounts").collect();
-        config_mount(container, &mounts, container_image_maker(container)?).map(Part::id)
-    });
-    let mut mounts = config_map_mounts(pod);
-    let config_volume = mounts.find(|(mount, _)| Some(mount.id()) == config_mount_id);
-    let config_volume_id = config_volume.map(|(_, volume)| volume.id());
+    let config_volume_id = config_volume(pod).map(Part::id);
 
     let mut needed: Vec<NeededKey> = Vec::new();
     for (mount, volume) in config_map_mounts(pod) {

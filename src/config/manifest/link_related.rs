@@ -3,6 +3,7 @@
 use super::alternatives::{add_alternatives, add_ha_of_config_maps};
 use super::container_images::CommonVersion;
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
+use super::image::ImageVersion;
 use super::object::{Object, SessionCluster};
 use super::object_name::ObjectName;
 use super::other_namespace::other_namespace;
@@ -45,6 +46,9 @@ pub fn link_related(manifest: &mut Manifest, file: &str, index: &ObjectIndex) ->
                 .workloads
                 .retain(|workload| workload.item.process.gets_file() == is_file);
             add_workloads(inner, &mounting, index.knows_images);
+            if is_file && inner.image.is_none() && mounting.workloads.is_empty() {
+                inner.image = image_of_scripts(&name, index);
+            }
             add_alternatives(inner, &mounting.workloads, file, index);
             let fault = other_namespace(inner, &name, index);
             inner.started.faults.extend(fault);
@@ -209,6 +213,32 @@ fn add_workloads(inner: &mut EmbeddedConfig, mounting: &MountingWorkloads<'_>, k
     if new_main != old_main {
         replace_arguments(inner, new_main.as_deref());
     }
+}
+
+/// The Flink version of the pods that mount a ConfigMap and run a script of their own.
+fn image_of_scripts(config_map: &ObjectName, index: &ObjectIndex) -> Option<ImageVersion> {
+    let pods = index.networks.iter().flat_map(|found| &found.item.pods);
+    let mounting = pods.filter(|pod| {
+        pod.config_map
+            .as_ref()
+            .is_some_and(|name| name.text == config_map.name)
+            && config_map.may_share_namespace(&pod.name)
+    });
+
+    let mut images = CommonVersion::default();
+    for pod in mounting {
+        images.add(&pod.official_image.as_ref()?.0);
+    }
+
+    // A script can rename the file for Flink 2, and give Java any flags.
+    let image = images
+        .get()
+        .filter(|image| index.knows_images && !image.is_flink_2())?;
+    Some(ImageVersion {
+        java: None,
+        is_official: false,
+        ..image
+    })
 }
 
 /// The processes of workloads in other files. Places in them become `place`.

@@ -1,7 +1,7 @@
 //! The Services of Kubernetes, and the pods that they can lead to.
 
 use super::arguments::Role;
-use super::config_map_use::{ConfigMapKeys, NeededKey, needed_keys};
+use super::config_map_use::{ConfigMapKeys, NeededKey, config_volume, needed_keys};
 use super::container_fault::ContainerFault;
 use super::image::ImageVersion;
 use super::names::PROPERTIES;
@@ -165,6 +165,8 @@ pub(super) struct Pod {
     pub(super) official_image: Option<(ImageVersion, Span)>,
     /// The text of that container's `FLINK_PROPERTIES`.
     pub(super) properties: String,
+    /// The ConfigMap with the configuration of that container, whatever the container runs.
+    pub(super) config_map: Option<PlacedText>,
     /// What a pod of Flink takes out of ConfigMaps.
     pub(super) needed_keys: Vec<NeededKey>,
     /// The image of that container, unless the Flink project publishes it.
@@ -231,6 +233,7 @@ impl Pod {
             is_of_flink: container.is_some(),
             official_image,
             properties: properties.map(|value| value.text).unwrap_or_default(),
+            config_map: spec.and_then(|spec| literal(config_volume(spec)?.get("name")?)),
             needed_keys: container.and(spec).map(needed_keys).unwrap_or_default(),
         })
     }
