@@ -209,12 +209,11 @@ fn edits(subject: &Subject<'_>, entry: &Entry, unit: &str) -> Vec<(Span, String)
 
 /// "write the unit: Flink reads `5 ms`, but `5 s` may be meant"
 fn duration_help_text(number: &str, count: u64, default_ms: Option<i64>) -> String {
-    let start = format!("write the unit: Flink reads `{number} ms`");
     match default_ms.map(|ms| ms.unsigned_abs() / SECOND) {
         // Seconds are a bad guess if they are still below a hundredth of the default.
         Some(seconds) if seconds > count.saturating_mul(100) => {
-            format!("{start}, and the default is `{seconds} s`")
+            format!("write the time that you mean with its unit; the default is `{seconds} s`")
         }
-        _ => format!("{start}, but `{number} s` may be meant"),
+        _ => format!("write the unit: Flink reads `{number} ms`, but `{number} s` may be meant"),
     }
 }

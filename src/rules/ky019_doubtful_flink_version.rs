@@ -388,7 +388,7 @@ fn report_refused_version(word: &str, place: Span, is_intended: bool, findings: 
     } else {
         (
             Severity::Warning,
-            "write the version of the image, which must be Flink 1.15 or later",
+            "write the version of the image; if that is older than Flink 1.15, upgrade the image and the job first",
         )
     };
     let message = format!("the Flink Kubernetes operator refuses `{word}` from its version 1.7 on");

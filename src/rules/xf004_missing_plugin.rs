@@ -170,7 +170,7 @@ fn report_task_managers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         if let FaultKind::PluginOnlyInJobManager { scheme } = &fault.kind {
             let message = format!(
-                "only the JobManager has the plugin for {scheme}://: jobs with checkpoints fail on this TaskManager"
+                "only the JobManager has the plugin for {scheme}:// paths: jobs with checkpoints fail on this TaskManager"
             );
             findings
                 .at(Severity::Warning, fault.place, message)

@@ -199,7 +199,7 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 severity = Severity::Warning;
                 (
                     format!("with `network_mode: host`, Docker does not resolve the name {name}: the TaskManager never registers"),
-                    "remove `network_mode`, or use an address of the host for the JobManager and for the TaskManagers".to_owned(),
+                    "remove `network_mode` from the JobManager and the TaskManagers, or give all of them an address of the host".to_owned(),
                 )
             }
             FaultKind::OtherAddress {

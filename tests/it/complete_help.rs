@@ -32,7 +32,7 @@ fn a_proposed_directory_has_a_bucket() {
 
 #[test]
 fn seconds_are_not_proposed_far_below_the_default() {
-    expect!["write the unit: Flink reads `1 ms`, and the default is `300 s`"].assert_eq(
+    expect!["write the time that you mean with its unit; the default is `300 s`"].assert_eq(
         &help_for_options("KY005", "taskmanager.registration.timeout: 1", ""),
     );
 }
