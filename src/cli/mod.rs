@@ -208,8 +208,8 @@ pub struct Validate {
     pub recursive: bool,
     /// Check files with values of one Helm release, merged in this order as Helm merges them
     ///
-    /// Give the option once for each file. The result counts as complete, so begin with the
-    /// `values.yaml` of the chart.
+    /// Give the option once for each file. Begin with the `values.yaml` of the chart: the result
+    /// counts as complete, unless the chart's templates or subcharts can add options.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["paths", "recursive", "fix", "diff", "stdin_filename", "read_as"])]
     pub values: Vec<String>,
     #[command(flatten)]

@@ -37,6 +37,7 @@ pub fn run(
         }
     }
 
+    weaken::remove_replaced(subject, &mut diagnostics);
     findings::keep_worst(&mut diagnostics);
     findings::sort_by_place(&mut diagnostics);
     diagnostics

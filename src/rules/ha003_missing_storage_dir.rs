@@ -46,6 +46,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
 
+    let blank = subject.entry(ha.storage_dir.entry());
+    if blank.is_some_and(|entry| subject.is_replaced(entry.value_span)) {
+        return;
+    }
+
     let directory = shared_directory(subject, "recovery");
     let hint = storage_hint_text(subject);
     let finding = findings
@@ -56,7 +61,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             Some(_) => format!("set `high-availability.storageDir: {directory}`, or another directory that every JobManager can reach, unless the operator's defaults do{hint}"),
             None => format!("add `high-availability.storageDir: {directory}`, or another directory that every JobManager can reach (all Flink versions){hint}"),
         });
-    match subject.entry(ha.storage_dir.entry()) {
+    match blank {
         Some(entry) => finding.related(entry.key_span, "set, but blank"),
         None => finding.rests_on_missing(),
     };

@@ -21,7 +21,7 @@ const LOCAL_DIRECTORY: &str = "HA007";
 /// The rule that says that a manifest is still an example.
 const PLACEHOLDER: &str = "CF012";
 
-const SECRET: &str = "KY006";
+pub(super) const SECRET: &str = "KY006";
 const UNREAD_FILE: &str = "CF013";
 
 /// The rule about `FLINK_PROPERTIES` that nothing reads. Flink never sees these options, so mistakes in them

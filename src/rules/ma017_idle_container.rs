@@ -19,7 +19,7 @@ The commands of containers with an image of the Flink project, and of services w
   the image, and there is no program `jobmanager`.
 - `jobmanager` or `taskmanager` as the command for Bitnami's image, which takes the role from `FLINK_MODE`.
 - `jobmanager.sh start` and `start-cluster.sh`: they start a process in the background and end, and the container with
-  them.
+  them. The `CMD` of the Dockerfile counts, too.
 - `jobmanager`, `taskmanager` or such a script as the last command of `bash -c`.
 - A word that the start script does not know, such as `sql-client`, `run` or `webclient`, and `flink sql-client`.
 - `start-jobmanager.sh` and `start-taskmanager.sh`, which Flink does not have.

@@ -23,7 +23,8 @@ The same goes for a tag with Python, such as `flink:1.18-python`, and for the ba
 A Dockerfile alone does not count, because it does not give the image its name.
 
 The rule also reports a service with a version of `bitnami/flink`, and Bitnami's Kafka or ZooKeeper in a compose file with Flink.
-Bitnami moved these tags to `bitnamilegacy` in 2025.
+Bitnami moved these tags to `bitnamilegacy` in 2025. `minio/minio` and `minio/mc` count, too: MinIO removed them from Docker Hub in
+September 2026 (see pull request 1463 of testcontainers/testcontainers-node).
 
 fctl asks no registry. The rule is silent for placeholders, and if the project can replace or build the image.
 
@@ -75,6 +76,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             FaultKind::MovedNeighbour { program } => (
                 format!("Bitnami has removed this tag of `bitnami/{program}` from Docker Hub: on a machine without it, `docker compose up` fails for Flink, too"),
                 "write `bitnamilegacy/` instead of `bitnami/` in each image of this file; those images get no updates".to_owned(),
+            ),
+            FaultKind::MovedMinio => (
+                "MinIO has removed its images from Docker Hub: on a machine without them, `docker compose up` fails for Flink, too".to_owned(),
+                "take them from your own mirror, or write `quay.io/minio/` instead of `minio/`; those images get no updates".to_owned(),
             ),
             _ => continue,
         };

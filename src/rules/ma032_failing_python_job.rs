@@ -42,7 +42,8 @@ only if a file submits a job with `-py` or a similar flag.
 
 fctl does not run the file, follows no value into another file, and does not check whether anything submits the job. It reads the
 first 5,000 statements, 1,000 words and signs of each, 200 imported names, 1,000 calls, 50 sources, sinks and windows, and 50 methods.
-An info names a file that has more. A search leaves out tests, old copies, installed packages and files above 512 KiB.
+An info names a file that has more. A search leaves out tests, old copies, installed packages, files named by a hash,
+and files above 512 KiB.
 
 If several imports or calls of a file exist only in the same range of versions, the first is a warning, and the others are infos.
 In a file with an ignore comment, all are warnings.

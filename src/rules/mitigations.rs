@@ -1,5 +1,6 @@
 //! Makes infos of findings that do no harm, according to the other files of the repository.
 
+use super::deploy_steps::DeployStep;
 use super::less_costly::{ABOUT_VOLUMES, FOR_PRODUCTION, is_in_compose, make_info};
 use super::ma001_loopback_address::has_one_task_manager;
 use super::repository_use::{RepositoryUse, Sign};
@@ -43,7 +44,13 @@ pub fn soften_by_repository(
     for finding in findings.iter_mut().filter(|f| f.severity != Severity::Info) {
         let reason = Mitigation::needed_by(subject, finding)
             .and_then(|mitigation| mitigation.reason(Option::as_ref(&repository)?));
-        if let Some(reason) = reason {
+        let of_step = || {
+            let step = DeployStep::needed_by(subject, finding)?;
+            let mut files = Option::as_ref(&repository)?.deploy_files.iter();
+            files.find_map(|file| step.reason_in(file))
+        };
+
+        if let Some(reason) = reason.or_else(of_step) {
             make_info(finding, &reason);
         }
     }

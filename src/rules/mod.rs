@@ -41,6 +41,7 @@ mod cp010_unshared_directory;
 mod cp011_pod_directory;
 mod cp011_unwritable_volume;
 mod cp012_unfinished_files;
+mod deploy_steps;
 mod effects;
 mod emptied_block;
 mod explained;

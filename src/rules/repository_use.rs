@@ -1,5 +1,6 @@
 //! What the files of a repository show about the way in which it uses Flink.
 
+use super::deploy_steps::DeployFile;
 use crate::config::manifest::{cluster_roles_for_ha, contains_any};
 use std::collections::BTreeSet;
 
@@ -83,6 +84,7 @@ pub struct RepositoryUse {
     beam_lines: Vec<String>,
     /// The names of the services in compose files.
     services: BTreeSet<String>,
+    pub(super) deploy_files: Vec<DeployFile>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -114,9 +116,9 @@ pub(super) enum Sign {
 }
 
 impl RepositoryUse {
-    /// Adds the signs in a file. `name` has no directory.
-    pub fn add_file(&mut self, name: &str, text: &str) {
-        let name = name.to_ascii_lowercase();
+    /// Adds the signs in a file. `file_name` has no directory.
+    pub fn add_file(&mut self, file_name: &str, text: &str) {
+        let name = file_name.to_ascii_lowercase();
         let extension = name.rsplit_once('.').map_or("", |(_, end)| end);
         let is_page = extension == "md";
         let is_comment = |line: &&str| !is_page && line.trim_start().starts_with('#');
@@ -146,6 +148,9 @@ impl RepositoryUse {
         }
         if is_page {
             self.signs.extend(signs_of_page(&text));
+        } else {
+            self.deploy_files
+                .extend(DeployFile::new(file_name, &uncommented));
         }
     }
 

@@ -3,7 +3,7 @@
 
 use crate::config::manifest::Object;
 use crate::config::secrets::{self, HIDDEN};
-use crate::config::{Config, Entry, Origin, Reader, Source};
+use crate::config::{Config, Entry, Origin, Reader, Source, Span};
 use crate::flink::catalogue::SetOption;
 use crate::flink::options::{self, RenamedOption};
 use crate::flink::scenarios::inputs::{ForecastOptions, YarnAttempts};
@@ -40,6 +40,13 @@ pub struct Subject<'a> {
 }
 
 impl Subject<'_> {
+    /// True if a place has a value that kustomize, or the other values of a chart, replace.
+    pub fn is_replaced(&self, place: Span) -> bool {
+        let mut replaced = self.target.started.replaced_values.iter();
+        replaced.any(|value| (value.start..=value.end).contains(&place.start))
+            || self.source.has_replaced_value(place)
+    }
+
     /// `the JobManager does not start`. The options of one service do not reach the other process.
     pub fn failure_text(&self, starter: Starter) -> &'static str {
         let started = &self.target.started;

@@ -19,3 +19,16 @@ pub(super) fn remove_or_soften(subject: &Subject<'_>, findings: &mut Vec<Diagnos
     old_files::silence(subject, findings);
     less_costly::soften(subject, findings);
 }
+
+/// Removes the findings about values that kustomize replaces. A secret is published all the same.
+pub(super) fn remove_replaced(subject: &Subject<'_>, findings: &mut Vec<Diagnostic>) {
+    if !subject.source.is_rendered() {
+        findings.retain(|finding| {
+            finding.rule == less_costly::SECRET
+                || !finding
+                    .site
+                    .span()
+                    .is_some_and(|place| subject.is_replaced(place))
+        });
+    }
+}

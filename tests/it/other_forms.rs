@@ -171,3 +171,21 @@ fn a_search_skips_the_history_of_jobs() {
     assert!(is_reported("wren.sql"));
     assert!(!is_reported(&format!("temp_{}.sql", "0a".repeat(16))));
 }
+
+#[test]
+fn minio_is_no_longer_on_docker_hub() {
+    let cases = [
+        ("minio/minio", "", true),
+        ("docker.io/minio/mc:latest", "", true),
+        ("quay.io/minio/minio", "", false),
+        ("mirror.example/docker.io/minio/minio", "", false),
+        ("minio/minio, profiles: [s3]", "", false),
+        ("minio/minio", "docker load -i minio.tar", false),
+    ];
+    for (image, script, is_reported) in cases {
+        let compose =
+            crate::given_files::compose("flink:1.18.1", &format!("  store: {{image: {image}}}\n"));
+        let found = findings(&[("compose.yaml", &compose), ("setup.sh", script)]);
+        assert_eq!(found.contains("MA031"), is_reported, "{image}: {found}");
+    }
+}

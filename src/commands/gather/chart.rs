@@ -8,7 +8,7 @@ use super::values_file::ValuesFile;
 use crate::config::helm::chart::{ChartTemplates, UnreadValues};
 use crate::config::helm::chart_pods::ChartPods;
 use crate::config::helm::template_lines::MOST_TEMPLATE_BYTES;
-use crate::config::manifest::{self, EmbeddedConfig, Form, ImageVersion, Manifest};
+use crate::config::manifest::{self, EmbeddedConfig, Form, ImageVersion, Manifest, PlacedText};
 use crate::config::yaml::document::{Document, documents, documents_in};
 use crate::config::{Source, Span, decode};
 use crate::flink::target::Completeness;
@@ -74,6 +74,38 @@ impl LocalChart {
         }
     }
 
+    /// Gives the default `flinkVersion` to values with an image of their own, whose tag can be the
+    /// version of a job.
+    pub(super) fn add_flink_version(&self, manifest: &mut Manifest) {
+        if manifest
+            .image
+            .as_ref()
+            .is_none_or(|image| image.is_official)
+        {
+            return;
+        }
+
+        let defaults = self
+            .values
+            .iter()
+            .flat_map(|values| manifest::find(&values.source.text).inner);
+        let versions = defaults.map(|inner| Some(inner.flink_version?.text));
+        let Some(text) = manifest::common_value(versions.collect()) else {
+            return;
+        };
+
+        for inner in manifest
+            .inner
+            .iter_mut()
+            .filter(|inner| is_chart_value(inner))
+        {
+            inner.flink_version.get_or_insert_with(|| PlacedText {
+                text: text.clone(),
+                span: Span::default(),
+            });
+        }
+    }
+
     /// Tells the configurations in values where the pods can have volumes.
     pub(super) fn add_mount_paths(&self, manifest: &mut Manifest) {
         // The values can be for a subchart, which has other pods.
@@ -95,6 +127,23 @@ impl LocalChart {
 
 fn is_chart_value(inner: &EmbeddedConfig) -> bool {
     inner.object.is_none() && inner.form != Form::Appended
+}
+
+/// True if the templates of a chart name an option whose absence is a finding, or if the options in
+/// its values are for a subchart, which has defaults of its own.
+pub(super) fn may_complete_values(directory: &Path, bounds: &Bounds) -> bool {
+    const NEEDED: [&str; 6] = [
+        "checkpointing.dir",
+        "checkpoints.dir",
+        "high-availability",
+        "memory.process.size",
+        "savepoint-dir",
+        "savepoints.dir",
+    ];
+
+    let texts = read_template_texts(&directory.join("templates"), bounds).unwrap_or_default();
+    let has_any = |words: &[&str]| texts.iter().any(|text| manifest::contains_any(text, words));
+    has_any(&NEEDED) || uses_other_charts(directory) && !has_any(&["flinkConfiguration"])
 }
 
 /// True if a chart has subcharts or dependencies, or if fctl cannot know.

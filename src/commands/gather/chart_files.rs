@@ -4,6 +4,7 @@ use super::account_permissions::scope_of;
 use super::containers::read_text;
 use super::files_around::is_yaml;
 use super::project_files::ProjectFiles;
+use super::project_values::ProjectValues;
 use crate::config::Source;
 use crate::config::helm::helmfile::Helmfile;
 use crate::config::helm::render::{ChartFiles, OUTER_CHART, OUTER_VALUES, UNKNOWN_VALUE};
@@ -171,12 +172,12 @@ fn read_outer_values(chart: &Path, bounds: &Bounds) -> Option<Vec<ChartFile>> {
 
     let outer = chart.ancestors().nth(2)?;
     let description = read_source(&outer.join("Chart.yaml"), bounds)?;
-    if is_subchart(outer) || description.text.contains("alias:") {
+    if is_subchart(outer) {
         return None;
     }
     let path = outer.join("values.yaml");
     if !path.exists() {
-        return Some(Vec::new());
+        return Some(vec![(OUTER_CHART.to_owned(), description)]);
     }
     let values = read_source(&path, bounds)?;
     Some(vec![
@@ -196,6 +197,7 @@ pub(super) fn read_other_values(chart: &Path, bounds: &Bounds) -> Option<Vec<Sou
     paths.sort();
     paths.dedup();
 
+    let by_content = ProjectValues::around(&description, bounds)?;
     let mut sources = Vec::new();
     for path in &paths {
         let name = path.file_name()?.to_string_lossy();
@@ -213,9 +215,11 @@ pub(super) fn read_other_values(chart: &Path, bounds: &Bounds) -> Option<Vec<Sou
         let is_inside = path
             .strip_prefix(real_chart)
             .is_ok_and(|inner| !inner.starts_with("templates") && !inner.starts_with("charts"));
-        let may_have_values =
+        let has_usual_path =
             is_inside || name.contains("values") || path.parent()?.ends_with("values");
-        if is_yaml(path) && may_have_values && !is_of_chart && sources.len() < MOST_FILES {
+        let may_have_values =
+            is_yaml(path) && has_usual_path || by_content.plain_files.contains(path);
+        if may_have_values && !is_of_chart && sources.len() < MOST_FILES {
             sources.extend(read_source(path, bounds));
         }
     }

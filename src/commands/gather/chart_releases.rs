@@ -5,8 +5,9 @@ use super::chart_files::{ChartFile, is_subchart, read_chart_files, read_other_va
 use super::directory_names::is_old_copy;
 use crate::config::Source;
 use crate::config::helm::environment::ValuesPurpose;
+use crate::config::helm::inline_values::dependency_keys;
 use crate::config::helm::other_values::top_keys;
-use crate::config::helm::render::OUTER_VALUES;
+use crate::config::helm::render::{OUTER_CHART, OUTER_VALUES};
 use crate::config::manifest::contains_any;
 use crate::io::Bounds;
 use std::cell::LazyCell;
@@ -45,7 +46,11 @@ pub(super) fn find_releases(
 
     let (_, outer_values) = files.iter().find(|(path, _)| path == OUTER_VALUES)?;
     let mut known: HashSet<String> = top_keys(&outer_values.text).into_iter().collect();
-    known.insert(chart.file_name()?.to_str()?.to_owned());
+    let name = chart.file_name()?.to_str()?;
+    let (_, outer_chart) = files.iter().find(|(path, _)| path == OUTER_CHART)?;
+    known.insert(name.to_owned());
+    known.extend(dependency_keys(&outer_chart.text, name));
+
     releases_with_keys(chart.ancestors().nth(2)?, &known, bounds)
 }
 

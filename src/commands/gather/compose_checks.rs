@@ -29,7 +29,7 @@ use super::service_directories::unwritable_directories;
 use super::service_file::ServiceFile;
 use super::start_directories::{may_move_tmp, unwritable_start_directories};
 use super::submitted_jobs::{client_in_other_file, submission_fault};
-use super::unbuilt_image::{is_unbuilt, may_provide_bitnami_image};
+use super::unbuilt_image::{is_unbuilt, may_provide_image_of};
 use super::unequal_services::unequal_task_manager;
 use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
@@ -234,7 +234,10 @@ fn holds_on_host(path: Option<&Path>, kind: &FaultKind, bounds: &Bounds) -> Opti
         }),
         FaultKind::UnbuiltImage { name } => path.is_some_and(|path| is_unbuilt(path, name, bounds)),
         FaultKind::MovedNeighbour { .. } => {
-            !path.is_some_and(|path| may_provide_bitnami_image(path, bounds))
+            !path.is_some_and(|path| may_provide_image_of("bitnami", "bitnamilegacy", path, bounds))
+        }
+        FaultKind::MovedMinio => {
+            !path.is_some_and(|path| may_provide_image_of("minio", "quay.io/minio", path, bounds))
         }
         _ => return None,
     };

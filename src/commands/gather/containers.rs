@@ -138,6 +138,8 @@ pub(super) struct DirectoryContainers {
     by_file: HashMap<PathBuf, Vec<Rc<DescribedContainer>>>,
     /// The file of Maven, Gradle or sbt.
     pub(super) build_file: Option<PathBuf>,
+    /// The directory itself, if it has a kustomization.
+    pub(super) kustomization_directory: Option<PathBuf>,
     /// True for the root of a repository.
     is_repository: bool,
     /// True for a directory in which everybody may write.
@@ -222,6 +224,7 @@ fn read_directory(directory: &Path, bounds: &Bounds) -> DirectoryContainers {
     let metadata = std::fs::metadata(directory);
     let mut found = DirectoryContainers {
         build_file: names.build_file.map(|name| directory.join(name)),
+        kustomization_directory: names.has_kustomization.then(|| directory.to_owned()),
         is_repository: names.is_repository(directory),
         is_for_all: metadata.is_ok_and(|metadata| metadata.mode() & 0o1000 != 0),
         ..DirectoryContainers::default()

@@ -20,6 +20,7 @@ pub(super) struct DirectoryNames {
     pub(super) dockerfiles: Vec<String>,
     /// The file of Maven, Gradle or sbt.
     pub(super) build_file: Option<&'static str>,
+    pub(super) has_kustomization: bool,
     directories: Vec<String>,
     /// True if the directory could be listed, and has no `.git`.
     lacks_git: bool,
@@ -42,6 +43,7 @@ impl DirectoryNames {
             };
             let lower_name = name.to_ascii_lowercase();
             names.lacks_git &= lower_name != ".git";
+            names.has_kustomization |= lower_name.starts_with("kustomization");
             let is_yaml = lower_name.ends_with(".yml") || lower_name.ends_with(".yaml");
 
             // A link is no directory here. It could lead to files that must not be read.

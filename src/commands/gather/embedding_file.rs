@@ -6,10 +6,12 @@ use super::deployment_image::describe_image;
 use super::file_text::{FileText, LoadedConfigs};
 use super::operator_files::OperatorFiles;
 use super::{account_permissions, chart, compose_checks, files_around, kustomize, related_files};
-use super::{embedded, refused_chart, rendered_chart};
+use super::{embedded, overlays, refused_chart, rendered_chart};
 use crate::cli::shared::TargetArgs;
 use crate::config::decode::{self, Encoding};
-use crate::config::manifest::{self, EmbeddedConfig, Form, Manifest, OperatorDefaults};
+use crate::config::manifest::{
+    self, EmbeddedConfig, Form, KnownImages, Manifest, OperatorDefaults,
+};
 use crate::config::{self, Config, Note, NoteKind, Reader, Source};
 use crate::error::Error;
 use crate::flink::Version;
@@ -38,8 +40,7 @@ pub(super) fn read(
     let content = decoded_text(text.bytes);
     let is_object = manifest::is_object(&content);
 
-    let mut manifest =
-        manifest::find_with_builds(&content, &compose_checks::outside_images(text, &content));
+    let mut manifest = manifest::find_with_images(&content, &known_images(text, &content));
     manifest.inner.retain(embedded::is_ours);
     let has_guess = manifest.inner.iter().any(|inner| inner.is_guess);
     if has_guess && !is_object && is_flinks_own_file(text, &content, file_name, args) {
@@ -77,6 +78,17 @@ pub(super) fn read(
         });
     }
     Ok(None)
+}
+
+fn known_images(text: &FileText<'_>, content: &str) -> KnownImages {
+    let replaced = text
+        .path
+        .as_deref()
+        .map(|path| overlays::replaced_images(path, content, &text.file.bounds));
+    KnownImages {
+        built: compose_checks::outside_images(text, content),
+        ..replaced.unwrap_or_default()
+    }
 }
 
 /// The configurations that a template of a chart prints with other values than the default ones.
@@ -131,6 +143,7 @@ fn load(
     if let Some(chart) = &chart {
         chart.remove_replaced_options(&mut manifest);
         chart.add_mount_paths(&mut manifest);
+        chart.add_flink_version(&mut manifest);
     }
 
     let is_object = manifest::is_object(&content);
@@ -146,7 +159,8 @@ fn load(
         }
     }
     if is_object {
-        super::overlays::mark_patched(text, &mut configs);
+        let workloads = || related_files::workload_names(text);
+        overlays::mark_patched(text, &source.text, workloads, &mut configs);
     }
     describe_operator(text, operator_defaults, &mut configs);
     if options.uses_readers {

@@ -2,18 +2,23 @@
 
 use super::assessed::{LoadOptions, LoadedConfig, build_target, overlay};
 use super::containers::{around, config_names};
+use super::embedded_version::image_version;
 use super::file_text::{FileText, known_version};
 use super::job_version::old_job_version;
 use super::neighbours;
 use super::readers::FileReaders;
+use super::related_files::generator_users;
 use super::shadowed_file::add_lost_options;
 use super::unused_file::unused_role;
 use crate::cli::shared::TargetArgs;
 use crate::commands::host::MachineInput;
+use crate::config::manifest::ConfigMapUsers;
 use crate::config::{self, Config, Load, Reader, Source, decode};
 use crate::error::Error;
 use crate::flink::other_files::OtherFile;
-use crate::flink::target::{self, Choice, Deployment, FactSource, FileName, FileRole};
+use crate::flink::target::{
+    self, Choice, Completeness, Deployment, FactSource, FileName, FileRole,
+};
 use crate::flink::version::NamedVersion;
 use crate::flink::which_file::{file_by_options, is_flink_config, names_option};
 use crate::flink::{Settings, Version};
@@ -34,7 +39,8 @@ pub(super) fn read(
 ) -> Result<LoadedConfig, Error> {
     let readers = find_readers(&text, options);
     let file_name = file_name(&text, args, options, &readers)?;
-    let known_version = find_version(&text, file_name, args, options, &readers);
+    let pods = find_pods(&readers, &text);
+    let known_version = find_version(&text, file_name, args, options, &readers, &pods);
     let mut choice = choose(&text, file_name, known_version)?;
     readers.correct_role(&mut choice, text.bytes);
     text.check_is_text(choice.reader)?;
@@ -51,19 +57,17 @@ pub(super) fn read(
     add_lost_options(&mut choice, &text, &config, &readers);
     overlay(&mut config, args);
 
-    let FileText {
-        name,
-        path,
-        file,
-        from,
-        ..
-    } = text;
-    let source = Source::new(name, decoded.text);
+    let (path, file, from) = (text.path, text.file, text.from);
+    let source = Source::new(text.name, decoded.text);
 
     let directory = path.as_deref().and_then(Path::parent);
     let mut target = build_target(choice, &config, &file.beside, args, options);
     readers.describe(&mut target, &config, &file.bounds);
-    target.completeness = added.completeness;
+    target.completeness = if pods.adds_options {
+        Completeness::Part
+    } else {
+        added.completeness
+    };
     if matches!(target.deployment, Deployment::Yarn | Deployment::Unknown) {
         let bounds = &file.bounds;
         let beside = directory.map(|path| ConfigDirectory { path, bounds });
@@ -98,6 +102,13 @@ pub(super) fn read(
     })
 }
 
+/// The pods that get the file from kustomize, unless a container gets it directly.
+fn find_pods(readers: &FileReaders, text: &FileText<'_>) -> ConfigMapUsers {
+    let path = readers.real_path.as_deref().filter(|_| readers.is_empty());
+    path.and_then(|path| generator_users(path, &text.file.bounds))
+        .unwrap_or_default()
+}
+
 /// The Flink version that the user, an installation, `fctl.toml`, an image or a build file names.
 fn find_version(
     text: &FileText<'_>,
@@ -105,6 +116,7 @@ fn find_version(
     args: &TargetArgs,
     options: LoadOptions,
     readers: &FileReaders,
+    pods: &ConfigMapUsers,
 ) -> Option<(Version, FactSource)> {
     let of_jobs = || {
         let path = readers.real_path.as_deref();
@@ -114,6 +126,7 @@ fn find_version(
     known_version(&exact_neighbours(text), args)
         .or_else(|| options.agreed())
         .or_else(|| readers.version())
+        .or_else(|| image_version(pods.image.as_ref()))
         .or_else(|| directory_version(readers.real_path.as_deref()?))
         .or_else(|| version_of_other_mounts(readers, text))
         .or_else(of_jobs)

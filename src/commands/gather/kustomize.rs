@@ -53,6 +53,30 @@ fn names_patch(kustomization: &str, directory: &Path, path: &Path) -> bool {
     })
 }
 
+/// The name of the ConfigMap that the kustomization in `directory` makes of a file under its own name.
+pub(super) fn generated_config_map(
+    directory: &Path,
+    real_path: &Path,
+    bounds: &Bounds,
+) -> Option<String> {
+    let text = read_kustomization(directory, bounds)?;
+    let document = documents(&text).find_map(|(_, document)| document.ok())?;
+    let is_this_file = |item: &str| {
+        let (key, path) = item.split_once('=').unwrap_or(("", item));
+        real_path.ends_with(key) && join(directory, path) == real_path
+    };
+
+    let mut generators = document.root()?.get("configMapGenerator")?.items();
+    generators.find_map(|generator| {
+        generator
+            .get("files")?
+            .items()
+            .filter_map(Part::text)
+            .find(|item| is_this_file(item))?;
+        Some(generator.get("name")?.text()?.to_owned())
+    })
+}
+
 /// The files and directories whose objects are applied together.
 #[derive(Debug, Default)]
 pub(super) struct Kustomization {

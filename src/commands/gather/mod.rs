@@ -92,6 +92,7 @@ mod project;
 mod project_accounts;
 mod project_files;
 mod project_image;
+mod project_values;
 mod project_versions;
 mod python_functions;
 mod python_imports;

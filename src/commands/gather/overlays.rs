@@ -5,12 +5,13 @@ use super::file_text::{FileText, LoadedConfigs};
 use super::helmfile::join;
 use super::kustomize::{self, read_kustomization};
 use super::project_files::ProjectFiles;
-use super::related_files;
+use super::project_values::yaml_texts;
 use crate::config::decode;
-use crate::config::manifest::Patches;
+use crate::config::manifest::{KnownImages, Patches, contains_any};
 use crate::flink::target::Completeness;
 use crate::io::Bounds;
 use std::cell::Cell;
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
@@ -39,23 +40,26 @@ struct Overlays {
 }
 
 /// Marks the configurations that a patch can complete, so that no rule reports what they lack.
-pub(super) fn mark_patched(text: &FileText<'_>, configs: &mut LoadedConfigs) {
-    static KNOWN: Cache<(PathBuf, bool), Overlays> = Cache::new();
-
-    let bounds = &text.file.bounds;
-    let Some(path) = text.path.as_deref().and_then(|path| bounds.real_path(path)) else {
+/// `workloads` returns the names of the objects around the file that start Flink.
+pub(super) fn mark_patched(
+    text: &FileText<'_>,
+    content: &str,
+    workloads: impl FnOnce() -> Vec<String>,
+    configs: &mut LoadedConfigs,
+) {
+    let Some(of_overlays) = text
+        .path
+        .as_deref()
+        .and_then(|path| patches_of(path, &text.file.bounds))
+    else {
         return;
     };
-    let Some(top) = top_directory(&path, bounds) else {
-        return;
-    };
-    let key = (top.to_owned(), bounds.is_search());
-    let overlays = KNOWN.get(key, || Overlays::read(top, bounds));
-    let of_overlays = overlays.patches_of(&path);
-    let workloads = related_files::workload_names(text);
+    let workloads = workloads();
+    let replaced_values = Patches::replaced_values(&of_overlays, content);
 
     for loaded in configs.iter_mut().flatten() {
         let target = &mut loaded.target;
+        target.started.replaced_values.clone_from(&replaced_values);
         let Some(object) = &mut target.object else {
             continue;
         };
@@ -71,6 +75,26 @@ pub(super) fn mark_patched(text: &FileText<'_>, configs: &mut LoadedConfigs) {
             target.completeness = Completeness::Part;
         }
     }
+}
+
+/// What kustomize makes of the images in a manifest.
+pub(super) fn replaced_images(path: &Path, content: &str, bounds: &Bounds) -> KnownImages {
+    let has_images = content.contains("image") && content.contains("kind");
+    let overlays = has_images.then(|| patches_of(path, bounds)).flatten();
+    overlays
+        .map(|overlays| Patches::replaced_images(&overlays, content))
+        .unwrap_or_default()
+}
+
+/// The patches of each overlay that uses a file. `None` if there is no such overlay.
+fn patches_of(path: &Path, bounds: &Bounds) -> Option<Vec<Patches>> {
+    static KNOWN: Cache<(PathBuf, bool), Overlays> = Cache::new();
+
+    let path = bounds.real_path(path)?;
+    let top = top_directory(&path, bounds)?;
+    let key = (top.to_owned(), bounds.is_search());
+    let overlays = KNOWN.get(key, || Overlays::read(top, bounds));
+    Some(overlays.patches_of(&path)).filter(|all| !all.is_empty())
 }
 
 /// Where the search for overlays begins. `None` if no kustomization can list the file.
@@ -98,10 +122,29 @@ impl Overlays {
     fn read(top: &Path, bounds: &Bounds) -> Self {
         let mut overlays = Self::default();
         let patch_bytes = Cell::new(0);
-        for directory in ProjectFiles::below(top).directories {
-            overlays.add(&directory, bounds, &patch_bytes);
+        let project = ProjectFiles::below(top);
+        for directory in &project.directories {
+            overlays.add(directory, bounds, &patch_bytes);
+        }
+
+        for (path, text) in yaml_texts(project.files) {
+            if contains_any(&text, &["kind: Application", "kustomize.toolkit.fluxcd.io"]) {
+                overlays.add_deployers(&path, &text, top);
+            }
         }
         overlays
+    }
+
+    /// An object of Flux or Argo CD is one more overlay. Its path starts at the root of the repository.
+    fn add_deployers(&mut self, file: &Path, text: &str, root: &Path) {
+        for (index, (path, patches)) in Patches::of_deployers(text).into_iter().enumerate() {
+            let overlay = file.join(index.to_string());
+            self.users
+                .entry(join(root, &path))
+                .or_default()
+                .push(overlay.clone());
+            self.patches.insert(overlay, patches);
+        }
     }
 
     /// `patch_bytes` counts the bytes of all patches that were read.
@@ -148,18 +191,32 @@ impl Overlays {
             }
         }
 
-        let merged = between
-            .into_values()
-            .take(MOST_OVERLAYS)
-            .map(|directories| {
-                let mut all = Patches::default();
-                let directories = reachable(directories, &self.components).into_iter();
-                directories
-                    .filter_map(|directory| self.patches.get(directory))
-                    .for_each(|patches| all.extend(patches));
-                all
+        let chains = between.into_values().take(MOST_OVERLAYS);
+        chains
+            .map(|directories| self.merged_patches(directories))
+            .collect()
+    }
+
+    /// The patches of kustomizations that use each other, from the base outwards.
+    fn merged_patches(&self, directories: BTreeSet<&Path>) -> Patches {
+        let mut ordered = Vec::from_iter(directories);
+        ordered.sort_by_cached_key(|directory| {
+            Reverse(reachable(BTreeSet::from([*directory]), &self.users).len())
+        });
+
+        let mut all = Patches::default();
+        for directory in ordered {
+            let listed = self.components.get(directory).into_iter().flatten();
+            let components = listed.flat_map(|component| {
+                reachable(BTreeSet::from([component.as_path()]), &self.components)
             });
-        merged.collect()
+            components
+                .take(MOST_OVERLAYS)
+                .chain([directory])
+                .filter_map(|directory| self.patches.get(directory))
+                .for_each(|patches| all.extend(patches));
+        }
+        all
     }
 }
 

@@ -2,15 +2,17 @@
 //! resources of a kustomization, and the other parts of a cluster in the directories nearby.
 
 use super::cache::Cache;
+use super::containers::around;
 use super::file_text::FileText;
 use super::files_around::is_yaml;
-use super::kustomize::{Kustomization, read_kustomization};
+use super::kustomize::{Kustomization, generated_config_map, read_kustomization};
+use super::overlays::replaced_images;
 use super::skipped_searches::skip_search;
 use super::workload_checks::{project_directory, remove_refuted_faults};
 use crate::config::decode;
 use crate::config::manifest::{
-    EmbeddedConfig, Manifest, ObjectIndex, OperatorDefaults, RelatedObjects, add_callers,
-    link_related,
+    ConfigMapUsers, EmbeddedConfig, Manifest, ObjectIndex, OperatorDefaults, RelatedObjects,
+    add_callers, link_related,
 };
 use crate::io::{self, Bounds};
 use std::collections::BTreeMap;
@@ -68,6 +70,18 @@ pub(super) fn find_callers(text: &FileText<'_>, manifest: &mut Manifest) {
 pub(super) fn workload_names(text: &FileText<'_>) -> Vec<String> {
     let (_, around) = surroundings_of_file(text);
     around.index.workload_names.clone()
+}
+
+/// The pods that get a plain file through a `configMapGenerator`.
+pub(super) fn generator_users(real_path: &Path, bounds: &Bounds) -> Option<ConfigMapUsers> {
+    let levels = around(real_path.parent()?, bounds);
+    let mut directories = levels
+        .iter()
+        .filter_map(|level| level.kustomization_directory.as_deref());
+    directories.find_map(|directory| {
+        let name = generated_config_map(directory, real_path, bounds)?;
+        Some(surroundings(directory, bounds).index.users_of(&name))
+    })
 }
 
 /// The real path of a file, and the objects around it.
@@ -188,14 +202,15 @@ fn objects_of_resource(resource: &Path, bounds: &Bounds) -> Vec<FileObjects> {
 
 /// The objects in the files of a directory. Empty if it must not be read, or if it has too many files.
 fn objects_in(real_directory: &Path, bounds: &Bounds) -> Arc<Vec<FileObjects>> {
-    static KNOWN: Cache<PathBuf, Vec<FileObjects>> = Cache::new();
+    static KNOWN: Cache<(PathBuf, bool), Vec<FileObjects>> = Cache::new();
     if !bounds.contain(real_directory) {
         return Arc::default();
     }
-    KNOWN.get(real_directory.to_owned(), || read_directory(real_directory))
+    let key = (real_directory.to_owned(), bounds.is_search());
+    KNOWN.get(key, || read_directory(real_directory, bounds))
 }
 
-fn read_directory(real_directory: &Path) -> Vec<FileObjects> {
+fn read_directory(real_directory: &Path, bounds: &Bounds) -> Vec<FileObjects> {
     let Ok(entries) = std::fs::read_dir(real_directory) else {
         return Vec::new();
     };
@@ -226,7 +241,8 @@ fn read_directory(real_directory: &Path) -> Vec<FileObjects> {
     paths.sort();
     let files = paths.iter().filter_map(|path| {
         let bytes = io::read_file(path).ok()?;
-        let objects = RelatedObjects::read(&decode::decode_text(&bytes).text);
+        let content = decode::decode_text(&bytes).text;
+        let objects = RelatedObjects::read(&content, || replaced_images(path, &content, bounds));
         (!objects.is_empty()).then(|| (Arc::from(path.to_string_lossy()), Arc::new(objects)))
     });
     files.collect()

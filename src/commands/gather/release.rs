@@ -1,7 +1,7 @@
 //! Merges the values of a Helm release, and loads the configurations in the result.
 
 use super::assessed::LoadOptions;
-use super::chart::{LocalChart, add_unread_values};
+use super::chart::{LocalChart, add_unread_values, may_complete_values};
 use super::embedded;
 use super::file_text::LoadedConfigs;
 use super::values_file::ValuesFile;
@@ -140,11 +140,30 @@ pub(super) fn load_files(
 ) -> Result<LoadedConfigs, Error> {
     let read = |path: &String| ValuesFile::read(Path::new(path), &Bounds::default());
     let files = paths.iter().map(read).collect::<Result<Vec<_>, Error>>()?;
+    let defaults = paths
+        .first()
+        .map(Path::new)
+        .filter(|path| path.ends_with("values.yaml"));
+    let directory = defaults.and_then(Path::parent);
+    let bounds = Bounds::default();
+    let chart = directory.and_then(|directory| LocalChart::read(directory, &bounds));
+    let is_part = chart.is_some()
+        && directory.is_some_and(|directory| may_complete_values(directory, &bounds));
+    let completeness = if is_part {
+        Completeness::WithoutChart
+    } else {
+        Completeness::Complete
+    };
+
     let release = ReleaseFiles {
         layers: (0..files.len()).map(Layer::File).collect(),
         files,
-        chart: None,
-        completeness: Completeness::Complete,
+        // Its values are the first file.
+        chart: chart.map(|chart| LocalChart {
+            values: None,
+            ..chart
+        }),
+        completeness,
         title: match &paths[1..] {
             [] => "alone".to_owned(),
             others => format!("merged with {}", others.join(", ")),
@@ -156,7 +175,7 @@ pub(super) fn load_files(
         return Err(Error::NotJudged {
             path: file.given.clone(),
             reason: "these values contain no Flink configuration".to_owned(),
-            help: "name all files with the values of the release".into(),
+            help: "name all files with the values of the release; if the options stand in templates, search the chart with --recursive".into(),
         });
     }
     Ok(configs)

@@ -9,6 +9,7 @@ use super::chart_files::{
 use super::chart_releases::find_releases;
 use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
+use super::project_values::ProjectValues;
 use super::workload_checks;
 use crate::cli::shared::TargetArgs;
 use crate::config::helm::other_values::OtherValues;
@@ -137,7 +138,9 @@ impl FlinkChart {
 
     fn read(directory: &Path, bounds: &Bounds) -> Option<Self> {
         Self::render(read_chart_files(directory, bounds)?, || {
-            read_other_values(directory, bounds)
+            let mut others = read_other_values(directory, bounds)?;
+            others.extend(ProjectValues::inline_values(directory, bounds).unwrap_or_default());
+            Some(others)
         })
     }
 

@@ -35,11 +35,18 @@ pub(super) fn is_unbuilt(compose_file: &Path, name: &str, bounds: &Bounds) -> bo
         && !skip_for_submodules(root)
 }
 
-/// True if a script or a page around a compose file can give a local image a name of Bitnami.
-pub(super) fn may_provide_bitnami_image(compose_file: &Path, bounds: &Bounds) -> bool {
+/// True if a script or a page around a compose file can give a local image a name of this owner.
+/// `new_home` is where the owner's images are now.
+pub(super) fn may_provide_image_of(
+    owner: &str,
+    new_home: &str,
+    compose_file: &Path,
+    bounds: &Bounds,
+) -> bool {
+    let tags = [format!("-t {owner}/"), format!("--tag {owner}/")];
     any_file_around(compose_file, bounds, is_script, |text| {
-        text.contains("bitnami") && contains_any(text, &OTHER_ORIGINS)
-            || contains_any(text, &["bitnamilegacy", "-t bitnami/", "--tag bitnami/"])
+        text.contains(owner) && contains_any(text, &OTHER_ORIGINS)
+            || contains_any(text, &[new_home, &tags[0], &tags[1]])
     })
 }
 

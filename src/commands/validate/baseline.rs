@@ -88,6 +88,8 @@ impl Baseline {
 
         if source.is_rendered() {
             self.remove_known_in_chart(report);
+        } else if report.part_of_file.is_some() {
+            self.remove_known_in_values(report);
         }
         count - report.diagnostics.len()
     }
@@ -99,6 +101,21 @@ impl Baseline {
         report.diagnostics.retain(|finding| {
             let mut files = report.files.iter();
             !files.any(|file| lines.contains(&finding_text(finding, &file.name)))
+        });
+    }
+
+    /// A file with values can show a finding alone that an older fctl only saw in the rendered chart.
+    fn remove_known_in_values(&self, report: &mut Report) {
+        let lines: HashSet<&str> = self
+            .0
+            .values()
+            .filter_map(|line| line.strip_suffix(RENDERED))
+            .collect();
+        report.diagnostics.retain(|finding| {
+            let place = finding.site.in_file().filter(|_| finding.key.is_some());
+            place.is_none_or(|(index, _)| {
+                !lines.contains(finding_text(finding, &report.files[index].name).as_str())
+            })
         });
     }
 

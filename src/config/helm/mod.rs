@@ -7,6 +7,7 @@ pub mod chart;
 pub mod chart_pods;
 pub mod environment;
 pub mod helmfile;
+pub mod inline_values;
 pub mod other_values;
 pub mod render;
 pub mod template_lines;

@@ -1,11 +1,9 @@
 //! Finds containers that do not start with Bitnami's image.
 
-use super::compose_refusal::active;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::container_start::ROLES;
 use super::flink_container::FlinkContainer;
 use super::process::ImageMaker;
-use crate::config::yaml::document::Part;
 
 /// Bitnami's `entrypoint.sh` runs its arguments as a program. It takes the role from `FLINK_MODE`.
 pub(super) fn role_as_command(container: &FlinkContainer) -> Option<ContainerFault> {
@@ -35,39 +33,8 @@ pub(super) fn moved_image(container: &FlinkContainer) -> Option<ContainerFault> 
         .then(|| ContainerFault::new(FaultKind::MovedBitnamiImage, container.image.span))
 }
 
-/// Reports Bitnami's images in a compose file that takes Kafka or ZooKeeper from there.
-pub(super) fn moved_neighbours(root: Part<'_>) -> Option<ContainerFault> {
-    let pulled = active(root.get("services")?).filter(|(_, service)| {
-        ["build", "extends", "pull_policy"]
-            .iter()
-            .all(|key| service.get(key).is_none())
-    });
-    let moved: Vec<_> = pulled
-        .filter_map(|(_, service)| {
-            let image = service.get("image")?;
-            Some((moved_program(image.text()?)?, image.span()))
-        })
-        .collect();
-
-    let (program, place) = moved
-        .iter()
-        .find(|(program, _)| ["kafka", "zookeeper"].contains(program))?;
-    let kind = FaultKind::MovedNeighbour {
-        program: (*program).to_owned(),
-    };
-    let mut fault = ContainerFault::new(kind, *place);
-
-    // Services can share a place through an alias. Flink's image has a finding of its own.
-    for (other_program, other) in &moved {
-        if other != place && *other_program != "flink" && !fault.other_places.contains(other) {
-            fault.other_places.push(*other);
-        }
-    }
-    Some(fault)
-}
-
 /// `kafka` for `bitnami/kafka:3.6`. `None` if Docker Hub can still have the image.
-fn moved_program(image: &str) -> Option<&str> {
+pub(super) fn moved_program(image: &str) -> Option<&str> {
     let name = image
         .trim_start_matches("docker.io/")
         .strip_prefix("bitnami/")?;

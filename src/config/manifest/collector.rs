@@ -183,6 +183,15 @@ impl<'a, 'm> Collector<'a, 'm> {
         self.add(if is_guess { key } else { "" }, candidate, context);
     }
 
+    /// Adds the options of a JSON patch. An edit would replace a whole path with a key.
+    pub(super) fn add_json_patch(&mut self, config: Config, context: PartContext<'a>) {
+        let candidate = Candidate {
+            exact: false,
+            ..Candidate::new(Form::Map, config)
+        };
+        self.add("JSON patch", candidate, context);
+    }
+
     /// Adds options that Docker Compose refuses because they are a map.
     pub(super) fn add_refused_map(
         &mut self,

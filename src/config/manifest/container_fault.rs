@@ -273,6 +273,8 @@ pub enum FaultKind {
     },
     /// A service pulls a version of `bitnami/flink`, which Docker Hub no longer has.
     MovedBitnamiImage,
+    /// A compose file takes MinIO from Docker Hub.
+    MovedMinio,
     /// A service mounts the file `source` at a directory of its image.
     FileAtDirectory {
         source: String,

@@ -1,6 +1,5 @@
 //! Looks for configurations in one document of a file.
 
-use super::bitnami_image::moved_neighbours;
 use super::collector::{CONFIGURATION_KEYS, Collector};
 use super::compose_refusal::find_refusals;
 use super::container_images::CommonVersion;
@@ -8,10 +7,12 @@ use super::context::{PartContext, Place};
 use super::embedded_config::{Form, Manifest};
 use super::fields::Correction;
 use super::is_object::has_object_keys;
+use super::moved_neighbours::moved_neighbours;
 use super::names::{NAMES, PROPERTIES};
 use super::object::Object;
-use super::option_map::{has_option_keys, read_map};
+use super::option_map::{has_option_keys, read_json_patch, read_map};
 use super::option_text::guessed_form;
+use super::patched_values::json_operation;
 use super::place::literal_body;
 use super::template::contains_any;
 use super::{compose, workload};
@@ -65,6 +66,18 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
         if self.searches_texts && containers.refusals.is_empty() {
             containers.refusals = find_refusals(root);
             containers.moved_neighbours = moved_neighbours(root);
+        }
+        if let Some(config) = read_json_patch(root) {
+            self.found.add_json_patch(config, root_context);
+            for (path, value) in root.items().filter_map(json_operation) {
+                if let Some((name, value)) = path
+                    .last()
+                    .zip(value)
+                    .filter(|(name, _)| is_sensitive(name))
+                {
+                    self.found.hide(name, value);
+                }
+            }
         }
         self.search_below(root, root_context);
 

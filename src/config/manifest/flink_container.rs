@@ -215,7 +215,7 @@ pub(super) struct FlinkContainers {
     /// Why Docker Compose refuses the file.
     pub(super) refusals: Vec<ContainerFault>,
     /// The images of other services that Docker Hub no longer has.
-    pub(super) moved_neighbours: Option<ContainerFault>,
+    pub(super) moved_neighbours: Vec<ContainerFault>,
     /// The names of ports that Kubernetes refuses.
     pub(super) port_faults: Vec<ContainerFault>,
     /// What else Kubernetes refuses in the objects with these containers, or cannot mount.

@@ -1,5 +1,6 @@
 //! Reads the keys and values of `flinkConfiguration`.
 
+use super::patched_values::json_operation;
 use super::template;
 use crate::config::entries::{Config, Entry, Load, Note, NoteKind, Origin, Raw};
 use crate::config::secrets::is_sensitive;
@@ -54,6 +55,26 @@ pub(super) fn read_map(map: Part<'_>) -> Config {
 
     sort_by_place(&mut config);
     config
+}
+
+/// The options that a JSON patch sets one by one, with paths below `/spec/flinkConfiguration`.
+pub(super) fn read_json_patch(operations: Part<'_>) -> Option<Config> {
+    let entries = operations.items().filter_map(|item| {
+        let (path, value) = json_operation(item)?;
+        let name = path
+            .join(".")
+            .strip_prefix("spec.flinkConfiguration.")?
+            .to_owned();
+        let value = value.filter(|value| value.text().is_some() && !value.is_null())?;
+        Some(entry(name, item.get("path")?, value))
+    });
+
+    let config = Config {
+        entries: entries.collect(),
+        notes: Vec::new(),
+        load: Load::Ok,
+    };
+    Some(config).filter(|config| !config.entries.is_empty())
 }
 
 fn entry(name: String, key: Part<'_>, value: Part<'_>) -> Entry {

@@ -2,11 +2,14 @@
 
 use super::container_fault::{FaultKind, ServiceFault};
 use super::object::Object;
+use super::patched_values::{ImageChange, KnownImages, ObjectImage, PatchedValue, short_text};
 use super::process::{Disk, ProcessMount};
 use super::started::StartedProcesses;
 use super::workload::starts_pods;
-use crate::config::yaml::document::{Part, documents};
+use crate::config::source::Span;
+use crate::config::yaml::document::{Document, Part, documents};
 use std::borrow::Cow;
+use std::collections::HashMap;
 use std::sync::Arc;
 
 /// Fields of a pod that decide which options and files its process has.
@@ -35,6 +38,7 @@ struct PatchTarget {
     /// True if the patch can change the arguments, variables or volumes of a pod.
     changes_start: bool,
     changes_volumes: bool,
+    changes_memory: bool,
 }
 
 impl PatchTarget {
@@ -44,6 +48,7 @@ impl PatchTarget {
         name: None,
         changes_start: true,
         changes_volumes: true,
+        changes_memory: true,
     };
 
     fn new(kind: Option<Part<'_>>, name: Option<Part<'_>>, patch: &str) -> Self {
@@ -59,7 +64,22 @@ impl PatchTarget {
             name: literal(name),
             changes_start: words.any(|word| START_FIELDS.contains(&word)),
             changes_volumes: patch.contains("volume"),
+            changes_memory: patch.contains("limits") && patch.contains("memory"),
         }
+    }
+
+    /// False if the `target` of a patch can select fewer objects than this one.
+    fn is_exact(&self, selector: Part<'_>) -> bool {
+        selector.pairs().all(|(key, value)| match key.text() {
+            Some("kind") => self.kind.is_some(),
+            Some("name") => self.name.is_some() || value.text() == Some(".*"),
+            key => matches!(key, Some("group" | "version")),
+        })
+    }
+
+    fn selects(&self, object: Part<'_>) -> bool {
+        let field = |path: &[&str]| object.at(path).and_then(Part::text).unwrap_or("");
+        self.has_kind(field(&["kind"])) && self.has_name(field(&["metadata", "name"]), false)
     }
 
     /// An overlay between the base and the patch can add a prefix or a suffix to the name.
@@ -73,10 +93,21 @@ impl PatchTarget {
     }
 }
 
+/// A step of kustomize whose result fctl knows.
+#[derive(Debug)]
+enum KnownChange {
+    Values(PatchTarget, Vec<PatchedValue>),
+    Image(ImageChange),
+}
+
 /// What one or more kustomizations change in their resources.
 #[derive(Debug, Clone, Default)]
 pub struct Patches {
     targets: Vec<PatchTarget>,
+    /// In the order in which kustomize makes them.
+    changes: Vec<Arc<KnownChange>>,
+    /// True if `configurations` lets `images` change `spec.image`.
+    changes_spec_image: bool,
     sets_namespace: bool,
     /// True if kustomize adds labels, and with them selectors.
     adds_labels: bool,
@@ -89,12 +120,46 @@ impl Patches {
 
     /// Reads a `kustomization.yaml`. `read_file` returns the text of a file that it names.
     pub fn read(kustomization: &str, read_file: &dyn Fn(&str) -> Option<String>) -> Self {
+        let document = valid_documents(kustomization).next();
+        let root = document.as_ref().and_then(Document::root);
+        root.map(|root| Self::of_fields(root, read_file))
+            .unwrap_or_default()
+    }
+
+    /// The directories that objects of Flux or Argo CD deploy, each with the patches in the object.
+    pub fn of_deployers(manifest: &str) -> Vec<(String, Self)> {
+        let mut found = Vec::new();
+        for document in valid_documents(manifest) {
+            let Some(spec) = document.root().and_then(|root| root.get("spec")) else {
+                continue;
+            };
+            let of_flux = spec.get("sourceRef").map(|_| spec);
+            let of_argo = spec
+                .get("sources")
+                .into_iter()
+                .flat_map(Part::items)
+                .chain(spec.get("source"));
+
+            found.extend(
+                of_argo
+                    .chain(of_flux)
+                    .take(MOST_ITEMS)
+                    .filter_map(|source| {
+                        let path = source.get("path")?.text()?.to_owned();
+                        let fields = source.get("kustomize").unwrap_or(source);
+                        let mut patches = Self::of_fields(fields, &|_| None);
+                        if fields.get("components").is_some() {
+                            patches.targets.push(PatchTarget::UNKNOWN);
+                        }
+                        Some((path, patches))
+                    }),
+            );
+        }
+        found
+    }
+
+    fn of_fields(root: Part<'_>, read_file: &dyn Fn(&str) -> Option<String>) -> Self {
         let mut patches = Self::default();
-        let mut all = documents(kustomization).filter_map(|(_, document)| document.ok());
-        let document = all.next();
-        let Some(root) = document.as_ref().and_then(|document| document.root()) else {
-            return patches;
-        };
         let list = |key: &str| {
             let items = root.get(key).into_iter().flat_map(Part::items);
             items.take(MOST_ITEMS)
@@ -121,6 +186,14 @@ impl Patches {
             patches.targets.push(PatchTarget::UNKNOWN);
         }
 
+        let images = list("images").filter_map(ImageChange::read);
+        patches
+            .changes
+            .extend(images.map(|image| Arc::new(KnownChange::Image(image))));
+        patches.changes_spec_image = list("configurations")
+            .filter_map(|path| read_file(path.text()?))
+            .any(|text| text.contains("spec/image"));
+
         patches.sets_namespace = root.get("namespace").is_some();
         patches.adds_labels = root.get("commonLabels").or(root.get("labels")).is_some();
         patches.renames_objects = root.get("namePrefix").or(root.get("nameSuffix")).is_some();
@@ -141,8 +214,13 @@ impl Patches {
             return;
         };
 
-        if let Some(target) = patch.get("target") {
-            let target = PatchTarget::new(target.get("kind"), target.get("name"), &text);
+        if let Some(selector) = patch.get("target") {
+            let target = PatchTarget::new(selector.get("kind"), selector.get("name"), &text);
+            if target.is_exact(selector) {
+                for document in valid_documents(&text) {
+                    self.add_values(&target, &document);
+                }
+            }
             self.targets.push(target);
             return;
         }
@@ -151,9 +229,19 @@ impl Patches {
             if let Some(root) = document.root().filter(|root| root.is_map()) {
                 let name = root.at(&["metadata", "name"]);
                 let body = &text[span.start..span.end];
-                self.targets
-                    .push(PatchTarget::new(root.get("kind"), name, body));
+                let target = PatchTarget::new(root.get("kind"), name, body);
+                if target.name.is_some() {
+                    self.add_values(&target, &document);
+                }
+                self.targets.push(target);
             }
+        }
+    }
+
+    fn add_values(&mut self, target: &PatchTarget, patch: &Document) {
+        if let Some(root) = patch.root().filter(|_| self.changes.len() < MOST_ITEMS) {
+            let change = KnownChange::Values(target.clone(), PatchedValue::all_of(root));
+            self.changes.push(Arc::new(change));
         }
     }
 
@@ -165,22 +253,130 @@ impl Patches {
         };
         for target in targets.items().take(MOST_ITEMS) {
             let [kind, name] = ["kind", "name"].map(|key| target.at(&["select", key]));
-            self.targets.push(PatchTarget {
+            let selected = PatchTarget {
                 changes_start: true,
                 ..PatchTarget::new(kind, name, "")
-            });
+            };
+
+            let is_exact = target
+                .get("select")
+                .is_some_and(|selector| selected.is_exact(selector))
+                && target
+                    .get("reject")
+                    .or(target.at(&["options", "delimiter"]))
+                    .is_none();
+            if is_exact && self.changes.len() < MOST_ITEMS {
+                let paths = target
+                    .get("fieldPaths")
+                    .into_iter()
+                    .flat_map(Part::items)
+                    .take(MOST_ITEMS);
+                let values = paths
+                    .filter_map(short_text)
+                    .map(PatchedValue::at_field_path)
+                    .collect();
+                self.changes
+                    .push(Arc::new(KnownChange::Values(selected.clone(), values)));
+            }
+            self.targets.push(selected);
         }
     }
 
-    /// Adds the patches of another kustomization.
+    /// Adds the patches of the next kustomization.
     pub fn extend(&mut self, other: &Self) {
         self.targets.extend(other.targets.iter().cloned());
         if self.targets.len() > MOST_TARGETS {
             self.targets = vec![PatchTarget::UNKNOWN];
         }
+
+        self.changes.extend(other.changes.iter().cloned());
+        self.changes.truncate(MOST_TARGETS);
+        self.changes_spec_image |= other.changes_spec_image;
         self.sets_namespace |= other.sets_namespace;
         self.adds_labels |= other.adds_labels;
         self.renames_objects |= other.renames_objects;
+    }
+
+    /// The places in a manifest whose values each of the overlays replaces or removes.
+    pub fn replaced_values(overlays: &[Self], manifest: &str) -> Vec<Span> {
+        let mut places = Vec::new();
+        for document in valid_documents(manifest) {
+            let Some(object) = document.root() else {
+                continue;
+            };
+            let of_each = overlays
+                .iter()
+                .map(|overlay| overlay.changed_places(object));
+            let common = of_each.reduce(|mut common, next| {
+                common.retain(|start, _| next.contains_key(start));
+                common
+            });
+            places.extend(common.unwrap_or_default().into_values());
+        }
+        places
+    }
+
+    /// Each place by its start.
+    fn changed_places(&self, object: Part<'_>) -> HashMap<usize, Span> {
+        let values = self.changes.iter().flat_map(|change| match &**change {
+            KnownChange::Values(target, values) if target.selects(object) => &values[..],
+            _ => &[],
+        });
+
+        let mut places = HashMap::new();
+        for (place, is_changed) in values.filter_map(|value| value.place_in(object)) {
+            if is_changed {
+                places.insert(place.start, place);
+            } else {
+                places.remove(&place.start);
+            }
+        }
+        places
+    }
+
+    /// The images that the containers of a manifest get in all overlays.
+    pub fn replaced_images(overlays: &[Self], manifest: &str) -> KnownImages {
+        let mut targets = overlays.iter().flat_map(|overlay| &overlay.targets);
+        let changes_setup =
+            targets.any(|target| target.changes_start || target.has_kind("ConfigMap"));
+
+        let mut known = KnownImages::default();
+        for document in valid_documents(manifest) {
+            let Some(object) = document.root() else {
+                continue;
+            };
+            let of_each: Vec<_> = overlays
+                .iter()
+                .map(|overlay| overlay.images_of(object))
+                .collect();
+            for (index, image) in ObjectImage::all_of(object).iter().enumerate() {
+                let results: Vec<_> = of_each
+                    .iter()
+                    .filter_map(|images| Some(images.get(index)?.text.as_str()))
+                    .collect();
+                known.add(image, &results, changes_setup);
+            }
+        }
+        known
+    }
+
+    fn images_of<'a>(&self, object: Part<'a>) -> Vec<ObjectImage<'a>> {
+        let mut images = ObjectImage::all_of(object);
+        for change in &self.changes {
+            match &**change {
+                KnownChange::Values(target, values) if target.selects(object) => {
+                    for value in values {
+                        value.change_images(object, &mut images);
+                    }
+                }
+                KnownChange::Values(..) => {}
+                KnownChange::Image(change) => images
+                    .iter_mut()
+                    .filter(|image| image.is_of_container || self.changes_spec_image)
+                    .for_each(|image| change.apply(&mut image.text)),
+            }
+        }
+        images
     }
 
     /// Forgets what the patches can refute about a configuration in `object`. Returns true if they
@@ -215,6 +411,7 @@ impl Patches {
         started.faults.retain(|fault| match &fault.kind {
             FaultKind::OtherNamespace { .. }
             | FaultKind::Service(ServiceFault::OtherNamespace { .. }) => !self.sets_namespace,
+            FaultKind::Service(ServiceFault::NoService { .. }) if self.renames_objects => false,
             FaultKind::Service(_) => !changes_service && !changes_options,
             FaultKind::CountedRestarts { .. } | FaultKind::SmallLimit { .. } => !changes_workload,
             // One configuration has the faults of all objects in its file, so each patch counts.
@@ -224,6 +421,9 @@ impl Patches {
             kind => !(changes_options && rests_on_missing(kind)),
         });
 
+        for target in targets().filter(|target| target.changes_memory && is_for_workload(target)) {
+            forget_memory_limits(target, started);
+        }
         if changes_start {
             forget_plugins(started);
         }
@@ -233,6 +433,12 @@ impl Patches {
         }
         changes_options
     }
+}
+
+fn valid_documents(text: &str) -> impl Iterator<Item = Document> {
+    documents(text)
+        .take(MOST_ITEMS)
+        .filter_map(|(_, document)| document.ok())
 }
 
 /// True for a fault that a further option, argument, variable or volume removes.
@@ -245,6 +451,20 @@ const fn rests_on_missing(kind: &FaultKind) -> bool {
             | FaultKind::ClosedProbe { .. }
             | FaultKind::PodAddressWithoutHa { .. }
     )
+}
+
+fn forget_memory_limits(target: &PatchTarget, started: &mut StartedProcesses) {
+    let name = target.name.as_deref().unwrap_or("").replace('-', "");
+    for process in &mut started.processes {
+        let other_role = if process.is_job_manager() {
+            "taskmanager"
+        } else {
+            "jobmanager"
+        };
+        if !name.contains(other_role) {
+            Arc::make_mut(process).memory_limit = None;
+        }
+    }
 }
 
 fn forget_plugins(started: &mut StartedProcesses) {

@@ -3,10 +3,12 @@
 
 use super::arguments::Role;
 use super::config_map_file::ConfigMapFile;
+use super::container_images::CommonVersion;
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
 use super::image::ImageVersion;
 use super::object::{Object, SessionCluster};
 use super::object_name::ObjectName;
+use super::patched_values::KnownImages;
 use super::process::FlinkProcess;
 use super::search::search_documents;
 use super::service::{Network, Pod};
@@ -52,11 +54,13 @@ pub struct RelatedObjects {
     /// The default configurations of the Flink Kubernetes operator.
     pub(super) operator_defaults: Vec<Arc<Vec<Entry>>>,
     pub(super) network: Arc<Network>,
+    /// True if the images depend on the overlay of kustomize.
+    images_differ: bool,
 }
 
 impl RelatedObjects {
     /// Reads the text of a whole file.
-    pub fn read(text: &str) -> Self {
+    pub fn read(text: &str, known_images: impl FnOnce() -> KnownImages) -> Self {
         let has_service = text.contains("Service");
         let may_have_objects = has_service
             || ["Flink", "flink", "FLINK", "jobmanager", "taskmanager"]
@@ -76,12 +80,14 @@ impl RelatedObjects {
             };
         }
 
-        let mut manifest = search_documents(text, &[]);
+        let known_images = known_images();
+        let mut manifest = search_documents(text, &known_images);
         let network = std::mem::take(&mut manifest.network);
         let unconfigured = std::mem::take(&mut manifest.unconfigured);
         let workloads = unconfigured.into_iter().filter_map(Workload::of);
         Self {
             workloads: workloads.map(Arc::new).collect(),
+            images_differ: known_images.depends_on_overlay,
             network: Arc::new(network),
             ..Self::of_manifest(&manifest)
         }
@@ -148,6 +154,15 @@ fn is_operator_default(inner: &EmbeddedConfig) -> bool {
         && keys.any(|key| key.starts_with(OPERATOR_KEYS))
 }
 
+/// The pods that mount a ConfigMap.
+#[derive(Debug, Default)]
+pub struct ConfigMapUsers {
+    /// Their image, if it is the same version from the Flink project. Another tag can be that of a job.
+    pub image: Option<ImageVersion>,
+    /// True if one of them has options among its arguments.
+    pub adds_options: bool,
+}
+
 /// An object with the file that contains it.
 #[derive(Debug)]
 pub(super) struct Located<T> {
@@ -171,7 +186,7 @@ pub struct ObjectIndex {
     pub(super) networks: Vec<Located<Arc<Network>>>,
     /// The names of the objects that start Flink.
     pub workload_names: Vec<String>,
-    /// False if kustomize replaces the images of the workloads.
+    /// False if kustomize replaces the images of the workloads, and fctl does not know the result.
     pub(super) knows_images: bool,
     /// False if kustomize or Helm gives the objects their namespace.
     pub(super) knows_namespaces: bool,
@@ -184,12 +199,13 @@ impl ObjectIndex {
         replaces_images: bool,
     ) -> Self {
         let mut index = Self {
-            knows_images: !replaces_images,
+            knows_images: true,
             knows_namespaces: true,
             ..Self::default()
         };
         for (file, objects) in files {
             index.add(file, objects);
+            index.knows_images &= !(replaces_images && objects.images_differ);
         }
         index
     }
@@ -285,6 +301,24 @@ impl ObjectIndex {
         let found = all.find(|found| *found.file == *file && found.item.object == *workload);
         let config_maps = found.and_then(|found| self.config_maps(&found.item.config_map));
         config_maps.is_some_and(|config_maps| config_maps.len() == 1)
+    }
+
+    /// What the pods say that mount a ConfigMap with this name.
+    pub fn users_of(&self, config_map: &str) -> ConfigMapUsers {
+        let mut images = CommonVersion::default();
+        let mut adds_options = false;
+        for Located { item, .. } in self.workloads(config_map).unwrap_or_default() {
+            item.image.iter().for_each(|image| images.add(image));
+            adds_options |= !item.process.properties.is_empty();
+        }
+
+        let image = images
+            .get()
+            .filter(|image| self.knows_images && image.is_official && !image.is_latest());
+        ConfigMapUsers {
+            image,
+            adds_options,
+        }
     }
 
     /// The ConfigMaps with this name. `None` if there are too many to compare them.

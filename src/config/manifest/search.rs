@@ -9,6 +9,7 @@ use super::link_processes::link_processes;
 use super::memory_limit::chart_limits;
 use super::names::NAMES;
 use super::option_map::is_option_like;
+use super::patched_values::KnownImages;
 use super::template::{contains_any, is_about_flink, placeholder_reason, template_reason};
 use crate::config::merge_conflict::{MERGE_CONFLICT, has_merge_conflict};
 use crate::config::yaml::document::{Document, Part, documents};
@@ -49,11 +50,11 @@ fn has_pod_with_flink(text: &str) -> bool {
 
 /// Every configuration in a file that is not a configuration itself.
 pub fn find(text: &str) -> Manifest {
-    find_with_builds(text, &[])
+    find_with_images(text, &KnownImages::default())
 }
 
-/// As [`find`], for a compose file whose `outside_images` another file builds.
-pub fn find_with_builds(text: &str, outside_images: &[String]) -> Manifest {
+/// As [`find`], for a file whose images another file builds or replaces.
+pub fn find_with_images(text: &str, known_images: &KnownImages) -> Manifest {
     let mut manifest = Manifest::default();
     if !contains_any(text, &NAMES)
         && !contains_any(text, &FURTHER_WORDS)
@@ -68,7 +69,7 @@ pub fn find_with_builds(text: &str, outside_images: &[String]) -> Manifest {
         return manifest;
     }
 
-    manifest = search_documents(text, outside_images);
+    manifest = search_documents(text, known_images);
     // A template engine can add what is missing. `#@` begins an instruction for ytt.
     if template_reason(text).is_some() || text.contains("#@") {
         manifest.containers.workload_faults.clear();
@@ -88,15 +89,20 @@ pub fn find_with_builds(text: &str, outside_images: &[String]) -> Manifest {
 }
 
 /// Searches each document of a file. The processes do not have their configurations yet.
-pub(super) fn search_documents(text: &str, outside_images: &[String]) -> Manifest {
+pub(super) fn search_documents(text: &str, known_images: &KnownImages) -> Manifest {
     let mut manifest = Manifest::default();
-    manifest.containers.compose_file.outside_images = outside_images.to_vec();
+    manifest
+        .containers
+        .compose_file
+        .outside_images
+        .clone_from(&known_images.built);
 
     let mut images = CommonVersion::default();
     let mut lines = LineCounter::new(text);
     for (span, document) in documents(text) {
         match document {
-            Ok(document) => {
+            Ok(mut document) => {
+                document.replace_scalars(&known_images.replaced);
                 if let Some(root) = document.root() {
                     let first_new = manifest.inner.len();
                     images.merge(&DocumentSearch::new(text, &mut manifest).run(root));

@@ -16,6 +16,8 @@ use std::sync::Arc;
 pub struct StartedProcesses {
     /// The processes that get the configuration, as far as the file shows them.
     pub processes: Vec<Arc<FlinkProcess>>,
+    /// The places of the values that each overlay of kustomize replaces. No process gets them.
+    pub replaced_values: Vec<Span>,
     /// How many TaskManagers the whole manifest starts, with any configuration.
     pub(super) task_managers_in_file: u64,
     /// True if a service of a compose file gets the configuration, whatever it starts.

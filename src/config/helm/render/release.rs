@@ -3,6 +3,7 @@
 use super::interpreter::Interpreter;
 use super::syntax::{BlockKind, Definitions, TemplateNode, Term, parse};
 use super::value::{MOST_NODES, Map, Value, ValueData, ValuesReader};
+use crate::config::helm::inline_values::dependency_keys;
 use crate::config::source::{Source, Span};
 use crate::config::traced_text::TracedText;
 use crate::config::yaml::document::{documents, documents_in};
@@ -93,6 +94,14 @@ impl ChartFiles<'_> {
         TracedText::new(self.joined.slice(file), Some(file))
     }
 
+    /// `None` for a subchart that the outer chart installs several times.
+    fn name_or_alias(&self, name: String) -> Option<String> {
+        let outer = self.files.iter().find(|(path, _)| *path == OUTER_CHART);
+        let description = outer.map_or("", |(_, place)| self.joined.slice(*place));
+        let mut keys = dependency_keys(description, &name);
+        (keys.len() < 2).then(|| keys.pop().unwrap_or(name))
+    }
+
     /// What a release sets for the chart with this name. `None` if it turns this subchart off.
     fn release_values(&self, name: &str) -> Option<Value> {
         let release = self.read_yaml(RELEASE_VALUES)?;
@@ -122,7 +131,9 @@ impl ChartFiles<'_> {
     fn is_turned_off(&self, name: &str, values: &Value) -> Option<bool> {
         let dependencies = self.read_yaml(OUTER_CHART)?.field("dependencies")?;
         let is_own = |item: &&Value| {
-            item.field("name")
+            item.field("alias")
+                .filter(Value::is_true)
+                .or_else(|| item.field("name"))
                 .is_some_and(|own| own.as_str() == Some(name))
         };
         let switch_at = |path: &str| {
@@ -222,7 +233,7 @@ pub(super) struct ParsedChart<'a> {
 impl<'a> ParsedChart<'a> {
     pub(super) fn new(files: &ChartFiles<'a>) -> Option<Self> {
         let description = files.read_yaml("Chart.yaml")?;
-        let name = description.field("name")?.printed_text()?;
+        let name = files.name_or_alias(description.field("name")?.printed_text()?)?;
         let mut definitions = files.library_definitions();
         let mut templates = Vec::new();
         let mut other_files = Map::new();

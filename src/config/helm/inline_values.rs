@@ -1,0 +1,118 @@
+//! Finds the values for a chart inside of other files: those of Argo CD, Flux, kustomize, and of
+//! a chart that depends on it.
+
+use crate::config::yaml::document::{Part, documents};
+use std::path::Path;
+
+/// At most this many documents of a file, and items of a list, are read.
+const MOST_ITEMS: usize = 100;
+
+/// The values that the objects in a file give to a chart, each as a YAML text.
+pub fn values_in_objects(text: &str, chart_name: &str, directory: &Path) -> Vec<String> {
+    let mut found = Vec::new();
+    for document in documents(text)
+        .take(MOST_ITEMS)
+        .filter_map(|(_, document)| document.ok())
+    {
+        for (chart, settings) in document.root().into_iter().flat_map(installations) {
+            let path = chart.trim_start_matches("./");
+            let is_this_chart =
+                chart == chart_name || !path.is_empty() && directory.ends_with(path);
+            // Aliases could repeat large values.
+            let is_full = found.len() > MOST_ITEMS
+                || found.iter().map(String::len).sum::<usize>() > text.len();
+            if !is_this_chart || is_full {
+                continue;
+            }
+
+            let maps = ["values", "valuesContent", "valuesInline", "valuesObject"].into_iter();
+            found.extend(maps.filter_map(|key| as_own_text(text, settings.get(key)?)));
+            found.extend(items(settings.get("parameters")).filter_map(parameter_text));
+        }
+    }
+    found
+}
+
+/// The charts that an object installs, each with the map that has its values.
+fn installations(object: Part<'_>) -> Vec<(&str, Part<'_>)> {
+    let of_kustomize = items(object.get("helmCharts")).map(|item| (item.get("name"), Some(item)));
+
+    // An ApplicationSet has a template for its Applications.
+    let spec = object
+        .at(&["spec", "template", "spec"])
+        .or(object.get("spec"));
+    let field = |path: &[&str]| spec?.at(path);
+    let sources = items(field(&["sources"])).chain(field(&["source"]));
+    let of_argo = sources.map(|source| {
+        (
+            source.get("path").or(source.get("chart")),
+            source.get("helm"),
+        )
+    });
+    let of_flux = (
+        field(&["chart", "spec", "chart"]).or(field(&["chart"])),
+        spec,
+    );
+
+    let all = of_kustomize.chain(of_argo).chain([of_flux]);
+    all.filter_map(|(chart, settings)| Some((chart?.text()?, settings?)))
+        .collect()
+}
+
+/// The `name` in a `Chart.yaml`.
+pub fn chart_name(description: &str) -> Option<String> {
+    let document = documents(description).find_map(|(_, document)| document.ok())?;
+    Some(document.root()?.get("name")?.text()?.to_owned())
+}
+
+/// The names or aliases under which a `Chart.yaml` depends on a chart.
+pub fn dependency_keys(description: &str, chart_name: &str) -> Vec<String> {
+    let document = documents(description).find_map(|(_, document)| document.ok());
+    let dependencies = document
+        .as_ref()
+        .and_then(|document| document.root()?.get("dependencies"));
+
+    let own = items(dependencies)
+        .filter(|item| item.get("name").and_then(Part::text) == Some(chart_name));
+    own.map(|item| {
+        item.get("alias")
+            .and_then(Part::text)
+            .unwrap_or(chart_name)
+            .to_owned()
+    })
+    .collect()
+}
+
+/// The values below a key at the top of a file, as a YAML text.
+pub fn values_below(text: &str, key: &str) -> Option<String> {
+    let document = documents(text).find_map(|(_, document)| document.ok())?;
+    as_own_text(text, document.root()?.get(key)?)
+}
+
+fn items(list: Option<Part<'_>>) -> impl Iterator<Item = Part<'_>> {
+    list.into_iter().flat_map(Part::items).take(MOST_ITEMS)
+}
+
+/// A map of a file with its indentation, or the content of a text.
+fn as_own_text(file: &str, values: Part<'_>) -> Option<String> {
+    if let Some(text) = values.text() {
+        return Some(text.to_owned());
+    }
+
+    let span = values.span();
+    let column = file.get(..span.start)?.rsplit('\n').next()?.len();
+    Some(" ".repeat(column) + file.get(span.start..span.end)?)
+}
+
+/// `{"image": {"tag": "2"}}` for Argo CD's parameter `image.tag`. A backslash protects a dot.
+fn parameter_text(parameter: Part<'_>) -> Option<String> {
+    let quoted = |text: &str| serde_json::Value::from(text).to_string();
+    let name = parameter.get("name")?.text()?.replace("\\.", "\0");
+    let value = quoted(parameter.get("value")?.text()?);
+
+    let keys = name
+        .rsplit('.')
+        .take(MOST_ITEMS)
+        .map(|key| quoted(&key.replace('\0', ".")));
+    Some(keys.fold(value, |inner, key| format!("{{{key}: {inner}}}")))
+}

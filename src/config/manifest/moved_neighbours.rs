@@ -1,0 +1,70 @@
+//! Finds the services beside Flink whose images Docker Hub no longer has.
+
+use super::bitnami_image::moved_program;
+use super::compose_refusal::active;
+use super::container_fault::{ContainerFault, FaultKind};
+use crate::config::source::Span;
+use crate::config::yaml::document::Part;
+
+/// One fault for Bitnami's images, and one for those of MinIO. `root` is a compose file.
+pub(super) fn moved_neighbours(root: Part<'_>) -> Vec<ContainerFault> {
+    let services = root.get("services").into_iter().flat_map(active);
+    let pulled = services.filter(|(_, service)| {
+        ["build", "extends", "pull_policy"]
+            .iter()
+            .all(|key| service.get(key).is_none())
+    });
+    let images: Vec<_> = pulled
+        .filter_map(|(_, service)| {
+            let image = service.get("image")?;
+            Some((image.text()?, image.span()))
+        })
+        .collect();
+
+    of_bitnami(&images)
+        .into_iter()
+        .chain(of_minio(&images))
+        .collect()
+}
+
+/// Only a file that takes Kafka or ZooKeeper from Bitnami counts.
+fn of_bitnami(images: &[(&str, Span)]) -> Option<ContainerFault> {
+    let moved = images
+        .iter()
+        .filter_map(|(image, place)| Some((moved_program(image)?, *place)));
+    let (program, place) = moved
+        .clone()
+        .find(|(program, _)| ["kafka", "zookeeper"].contains(program))?;
+    let kind = FaultKind::MovedNeighbour {
+        program: program.to_owned(),
+    };
+
+    // Flink's image has a finding of its own.
+    let others = moved.filter(|(program, _)| *program != "flink");
+    Some(fault_at(kind, place, others.map(|(_, place)| place)))
+}
+
+fn of_minio(images: &[(&str, Span)]) -> Option<ContainerFault> {
+    let mut places = images.iter().filter_map(|(image, place)| {
+        // Any other registry can be a mirror that still has the image.
+        let name = image
+            .trim_start_matches("docker.io/")
+            .split([':', '@'])
+            .next()?;
+        ["minio/mc", "minio/minio"]
+            .contains(&name)
+            .then_some(*place)
+    });
+    Some(fault_at(FaultKind::MovedMinio, places.next()?, places))
+}
+
+fn fault_at(kind: FaultKind, place: Span, others: impl Iterator<Item = Span>) -> ContainerFault {
+    let mut fault = ContainerFault::new(kind, place);
+    // Services can share a place through an alias.
+    for other in others {
+        if other != place && !fault.other_places.contains(&other) {
+            fault.other_places.push(other);
+        }
+    }
+    fault
+}

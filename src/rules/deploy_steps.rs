@@ -1,0 +1,162 @@
+//! The scripts and other files of a repository that complete a configuration when it is deployed.
+
+use super::subject::Subject;
+use crate::config::manifest::{contains_any, file_name, path_of_file_uri};
+use crate::report::Diagnostic;
+use std::path::Path;
+
+/// Commands and resources that give a chart single values.
+const HELM_SETTERS: [&str; 2] = ["--set", "helm_release"];
+
+/// Ansible's modules that add lines to a file.
+const LINE_MODULES: [&str; 2] = ["blockinfile", "lineinfile"];
+
+/// What can stand before the name of a placeholder.
+const MARKS: [char; 9] = ['"', '#', '$', '%', '\'', '<', '@', '_', '{'];
+
+/// A step that would remove a finding.
+pub(super) enum DeployStep {
+    /// sed or envsubst replaces this name in this file.
+    Replacement {
+        name: String,
+        file: String,
+        is_variable: bool,
+    },
+    /// Helm gets this option as a value.
+    HelmValue(String),
+    /// Flink gets the option with `-D`, or Ansible adds it to the file.
+    AddedOption { key: String, file: String },
+    /// An override file of Compose mounts a volume at or above this path.
+    Volume(String),
+}
+
+/// A file that can have such a step.
+#[derive(Debug)]
+pub(super) struct DeployFile {
+    name: String,
+    /// Without backslashes, which protect dots and dollar signs.
+    text: String,
+}
+
+impl DeployFile {
+    pub(super) fn new(name: &str, text: &str) -> Option<Self> {
+        let words: [&[&str]; 3] = [&HELM_SETTERS, &LINE_MODULES, &["-D", "envsubst", "sed "]];
+        let has_step = is_override(name) || words.iter().any(|words| contains_any(text, words));
+        has_step.then(|| Self {
+            name: name.to_owned(),
+            text: text.replace('\\', ""),
+        })
+    }
+
+    fn replaces_with_sed(&self, name: &str) -> bool {
+        let mut starts = self
+            .text
+            .match_indices(name)
+            .map(|(at, _)| self.text[..at].trim_end_matches(MARKS));
+        // A `#` or `@` as the delimiter was removed with the marks.
+        self.text.contains("sed ")
+            && starts.any(|start| {
+                ["s/", "s|", "s,", "s~", "'s", "\"s"]
+                    .iter()
+                    .any(|command| start.ends_with(command))
+            })
+    }
+
+    fn mounts(&self, path: &str) -> bool {
+        let mut words = self.text.split([' ', '\n', '"', '\'', ',', ']']);
+        words.any(|word| {
+            word.split(':')
+                .nth(1)
+                .is_some_and(|target| target.len() > 1 && Path::new(path).starts_with(target))
+        })
+    }
+}
+
+impl DeployStep {
+    pub(super) fn needed_by(subject: &Subject<'_>, finding: &Diagnostic) -> Option<Self> {
+        let file = || file_name(&subject.source.name).to_owned();
+        let started = &subject.target.started;
+        if let Some((name, is_variable)) = placeholder_name(subject, finding) {
+            return Some(Self::Replacement {
+                name,
+                file: file(),
+                is_variable,
+            });
+        }
+
+        let key = || finding.key.clone();
+        let is_missing =
+            finding.rests_on_missing && ["CP005", "HA003", "HA004"].contains(&finding.rule);
+        if is_missing && subject.source.is_rendered() {
+            key().map(Self::HelmValue)
+        } else if is_missing && !subject.is_embedded && !started.is_given_to_container {
+            Some(Self::AddedOption {
+                key: key()?,
+                file: file(),
+            })
+        } else if finding.rule == "HA007" && file().contains("compose.y") {
+            path_of_file_uri(subject.config.get(&key()?)?.text().trim()).map(Self::Volume)
+        } else {
+            None
+        }
+    }
+
+    /// `deploy.sh seems to replace this placeholder`. `None` if the file lacks the step.
+    pub(super) fn reason_in(&self, other: &DeployFile) -> Option<String> {
+        let text = other.text.as_str();
+        let (has_step, action) = match self {
+            Self::Replacement {
+                name,
+                file,
+                is_variable,
+            } => (
+                contains_any(text, &[file, "*.yaml", "*.yml"])
+                    && (*is_variable && text.contains("envsubst") || other.replaces_with_sed(name)),
+                "replace this placeholder",
+            ),
+            Self::HelmValue(key) => (
+                contains_any(text, &HELM_SETTERS)
+                    && contains_any(text, &[&format!("{key}="), &format!(".{key}\"")]),
+                "set this option",
+            ),
+            Self::AddedOption { key, file } => (
+                contains_any(text, &[&format!("D{key}="), &format!("D {key}=")])
+                    && text.contains("FLINK_CONF_DIR")
+                    || contains_any(text, &LINE_MODULES)
+                        && text.contains(key)
+                        && text.contains(file),
+                "set this option",
+            ),
+            Self::Volume(path) => (
+                is_override(&other.name) && other.mounts(path),
+                "mount a volume there",
+            ),
+        };
+        has_step.then(|| format!("{} seems to {action}", other.name))
+    }
+}
+
+fn is_override(name: &str) -> bool {
+    name.contains("compose.override")
+}
+
+/// `STORE` for a finding about a value such as `<STORE>/ha`, and whether a dollar sign stands before it.
+fn placeholder_name(subject: &Subject<'_>, finding: &Diagnostic) -> Option<(String, bool)> {
+    const RULES: [&str; 6] = ["CF012", "CF021", "CP005", "HA007", "KY004", "KY009"];
+
+    let place = finding
+        .site
+        .span()
+        .filter(|_| RULES.contains(&finding.rule))?;
+    let value = subject.source.text.get(place.start..)?;
+    let mut words = value
+        .trim_start_matches(MARKS)
+        .split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
+    let name = words.next().filter(|name| {
+        name.starts_with(char::is_uppercase) && !name.contains(char::is_lowercase)
+    })?;
+    Some((
+        name.to_owned(),
+        value.trim_start_matches(['"', '\'']).starts_with('$'),
+    ))
+}

@@ -1,0 +1,136 @@
+//! Charts whose values come from Argo CD, Flux, kustomize, another chart, or `--values`.
+
+use crate::given_files::{problems, repository, validate};
+use crate::plain_pods::findings;
+
+const TEMPLATE: &str = "apiVersion: flink.apache.org/v1beta1
+kind: FlinkDeployment
+metadata: {name: wren}
+spec:
+  image: registry.example/wren:4
+  flinkVersion: {{ .Values.flinkVersion }}
+  serviceAccount: flink
+  flinkConfiguration:
+    {{- toYaml .Values.flinkConfiguration | nindent 4 }}
+";
+const DEFAULTS: &str =
+    "flinkVersion: v1_20\nflinkConfiguration:\n  high-availability.type: kubernetes\n";
+const DIRECTORY: &str = "flinkConfiguration: {high-availability.storageDir: 's3://wren/ha'}";
+
+fn with_chart(defaults: &str, others: &[(&str, &str)]) -> String {
+    let chart = [
+        ("charts/wren/Chart.yaml", "name: wren"),
+        ("charts/wren/values.yaml", defaults),
+        ("charts/wren/templates/flink.yaml", TEMPLATE),
+    ];
+    findings(&[&chart, others].concat())
+}
+
+#[test]
+fn an_object_can_complete_the_chart_that_it_installs() {
+    let objects = [
+        "kind: HelmRelease\nspec:\n  chart: {spec: {chart: ./charts/NAME}}\n  values:\n    VALUES\n    debug: false",
+        "kind: Application\nspec: {source: {path: charts/NAME, helm: {valuesObject: {VALUES}}}}",
+        "kind: ApplicationSet\nspec: {template: {spec: {sources: [{chart: NAME, helm: {values: \"VALUES\"}}]}}}",
+        "kind: Application\nspec: {source: {path: charts/NAME/, helm: {parameters: \
+         [{name: 'flinkConfiguration.high-availability\\.storageDir', value: 's3://wren/ha'}]}}}",
+        "kind: Kustomization\nhelmCharts: [{name: NAME, valuesInline: {VALUES}}]",
+    ];
+    for object in objects {
+        for (name, is_reported) in [("wren", false), ("heron", true)] {
+            let text = format!("apiVersion: v1\n{object}")
+                .replace("NAME", name)
+                .replace("VALUES", DIRECTORY);
+            let found = with_chart(DEFAULTS, &[("apps/a.yaml", &text)]);
+            assert_eq!(found.contains("HA003"), is_reported, "{text}: {found}");
+        }
+    }
+}
+
+#[test]
+fn other_files_and_charts_can_complete_a_chart() {
+    let outer = "name: shop\ndependencies: [{name: wren, alias: orders}]";
+    let values = format!("orders:\n  {DIRECTORY}");
+    let cases: [&[(&str, &str)]; 6] = [
+        &[("values.yaml.tftpl", DIRECTORY)],
+        &[(
+            "deploy.sh",
+            r"helm install a charts/wren --set 'flinkConfiguration.high-availability\.storageDir=s3://wren/ha'",
+        )],
+        &[(
+            "main.tf",
+            r#"resource "helm_release" "a" { set { name = "flinkConfiguration.high-availability\\.storageDir" } }"#,
+        )],
+        &[("envs/prod.yaml", DIRECTORY)],
+        &[("shop/Chart.yaml", outer), ("shop/values.yaml", &values)],
+        &[
+            ("Chart.yaml", outer),
+            ("values.yaml", "{}"),
+            ("values-prod.yaml", &values),
+        ],
+    ];
+    for others in cases {
+        assert!(
+            !with_chart(DEFAULTS, others).contains("HA003"),
+            "{others:?}"
+        );
+    }
+}
+
+#[test]
+fn a_subchart_gets_the_values_of_its_alias() {
+    let outer = "name: shop\ndependencies: [{name: wren, alias: orders}]";
+    let found = with_chart(
+        DEFAULTS,
+        &[
+            ("Chart.yaml", outer),
+            ("values.yaml", "orders: {flinkVersion: twenty}"),
+        ],
+    );
+    assert!(found.contains("`twenty`"), "{found}");
+}
+
+#[test]
+fn a_release_can_fill_an_empty_default() {
+    let defaults = format!("{DEFAULTS}  high-availability.storageDir: \"\"\n");
+    let found = with_chart(&defaults, &[("charts/wren/values-prod.yaml", DIRECTORY)]);
+    assert!(!found.contains("HA003"), "{found}");
+}
+
+#[test]
+fn the_tag_of_a_job_does_not_replace_the_default_version() {
+    let values = "image: shop/wren-flink:1.15.2\nflinkConfiguration: {execution.checkpointing.dir: 's3://wren/a'}";
+    let found = with_chart(DEFAULTS, &[("charts/wren/values-prod.yaml", values)]);
+    assert!(!found.contains("KY003"), "{found}");
+}
+
+#[test]
+fn merged_values_are_incomplete_if_a_template_adds_options() {
+    for (line, is_reported) in [
+        ("", true),
+        ("    high-availability.storageDir: s3://wren/ha", false),
+    ] {
+        let template = format!("{TEMPLATE}{line}");
+        let chart = repository(&[
+            ("Chart.yaml", "name: wren"),
+            ("values.yaml", DEFAULTS),
+            ("templates/a.yaml", &template),
+        ]);
+        let found = problems(&validate(chart.path(), &["--values", "values.yaml"])).concat();
+        assert_eq!(found.contains("HA003"), is_reported, "{found}");
+    }
+}
+
+#[test]
+fn a_baseline_of_the_rendered_chart_covers_the_values_alone() {
+    let directory = repository(&[
+        ("prod.yaml", "flinkConfiguration: {heartbeat.timeout: soon}"),
+        (
+            "known",
+            "# fctl baseline 1\nabc\tKY004 prod.yaml heartbeat.timeout (rendered)\n",
+        ),
+    ]);
+    let count = |args: &[&str]| problems(&validate(directory.path(), args)).len();
+    assert_eq!(count(&["prod.yaml"]), 1);
+    assert_eq!(count(&["--baseline", "known", "prod.yaml"]), 0);
+}

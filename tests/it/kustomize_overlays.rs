@@ -1,0 +1,206 @@
+//! Manifests and plain files that kustomize changes before a cluster gets them.
+
+use crate::missing_parts::{config_map, deployment, with_config_map};
+use crate::plain_pods::findings;
+
+const WRONG: &str = "heartbeat.timeout: soon";
+const ON_S3: &str = "state.checkpoints.dir: s3://wren/checkpoints";
+
+/// The findings for a base with these objects. Each overlay has further lines in its kustomization.
+fn with_overlays(objects: &[&str], overlays: &[&str]) -> String {
+    let base = ["base/a.yaml", "base/b.yaml"]
+        .into_iter()
+        .zip(objects.iter().copied());
+    let texts: Vec<_> = overlays
+        .iter()
+        .map(|lines| format!("resources: [../base]\n{lines}\n"))
+        .collect();
+    let paths = ["dev/kustomization.yaml", "prod/kustomization.yaml"].into_iter();
+
+    let mut files = vec![
+        ("base/kustomization.yaml", "resources: [a.yaml, b.yaml]"),
+        (
+            "dev/fields.yaml",
+            "images: [{path: spec/image, kind: FlinkDeployment}]",
+        ),
+    ];
+    files.extend(base.chain(paths.zip(texts.iter().map(String::as_str))));
+    findings(&files)
+}
+
+fn patch(target: &str, text: &str) -> String {
+    format!("patches:\n- target: {{{target}}}\n  patch: |\n    {text}")
+}
+
+fn sets_option(key: &str, value: &str) -> String {
+    let operation =
+        format!("- {{op: replace, path: /spec/flinkConfiguration/{key}, value: {value}}}");
+    patch("kind: FlinkDeployment", &operation)
+}
+
+#[test]
+fn a_value_that_each_overlay_replaces_gets_no_finding() {
+    let json = sets_option("heartbeat.timeout", "60000");
+    let removal = json.replace("op: replace", "op: remove");
+    let with_label = json.replace("kind: FlinkDeployment", "labelSelector: team=shop");
+    let for_other = json.replace("kind: FlinkDeployment", "name: heron");
+    let merge = patch(
+        "kind: FlinkDeployment",
+        "spec: {flinkConfiguration: {heartbeat.timeout: '60000'}}",
+    );
+
+    let cases: [(&[&str], bool); 5] = [
+        (&[&json, &merge], false),
+        (&[&removal], false),
+        (&[&json, ""], true),
+        (&[&with_label], true),
+        (&[&for_other], true),
+    ];
+    for (overlays, is_reported) in cases {
+        let found = with_overlays(&[&deployment(WRONG, "")], overlays);
+        assert_eq!(
+            found.contains("KY004"),
+            is_reported,
+            "{overlays:?}: {found}"
+        );
+    }
+}
+
+#[test]
+fn a_replaced_secret_is_still_reported() {
+    let base = deployment("s3.secret-key: Zq8vLk2Xw9TbR4mNc7Hd", "");
+    let removal = sets_option("s3.secret-key", "''").replace("op: replace", "op: remove");
+    assert!(with_overlays(&[&base], &[&removal]).contains("KY006"));
+}
+
+#[test]
+fn the_options_of_a_json_patch_are_checked() {
+    let base = deployment("heartbeat.timeout: '60000'", "");
+    let found = with_overlays(&[&base], &[&sets_option("heartbeat.timeout", "soon")]);
+    assert!(found.contains("KY004"), "{found}");
+}
+
+#[test]
+fn pods_have_the_images_of_their_overlays() {
+    let pod = with_config_map("jobmanager", "flink:1.18.1", "args: [jobmanager]");
+    let own = "images: [{name: flink, newName: registry.example/wren, newTag: '4'}]";
+    let patched = patch(
+        "",
+        "- {op: replace, path: /spec/containers/0/image, value: 'registry.example/wren:4'}",
+    );
+
+    let cases: [(&[&str], bool); 5] = [
+        (&[own], false),
+        (&[&patched], false),
+        (&[own, "images: [{name: flink, newTag: 1.18.0}]"], true),
+        (&["images: [{name: flink, newTag: 1.17.2}]"], true),
+        (&["images: [{name: kafka, newName: wren}]"], true),
+    ];
+    for (overlays, lacks_plugin) in cases {
+        let found = with_overlays(&[&pod, &config_map(ON_S3)], overlays);
+        assert_eq!(
+            found.contains("XF004"),
+            lacks_plugin,
+            "{overlays:?}: {found}"
+        );
+    }
+}
+
+#[test]
+fn the_image_of_a_deployment_only_changes_with_configurations() {
+    let base = "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nmetadata: {name: wren}\n\
+                spec: {image: flink, flinkVersion: v1_20, serviceAccount: flink}\n";
+    let images = "images: [{name: flink, newTag: 1.20.1}]";
+    assert!(with_overlays(&[base], &[images]).contains("KY019"));
+
+    let configured = format!("{images}\nconfigurations: [fields.yaml]");
+    assert!(!with_overlays(&[base], &[&configured]).contains("KY019"));
+}
+
+#[test]
+fn a_patch_can_raise_the_memory_limit() {
+    let pod = with_config_map(
+        "taskmanager",
+        "flink:1.18.1",
+        "args: [taskmanager], resources: {limits: {memory: 1Gi}}",
+    );
+    let options = config_map("taskmanager.memory.process.size: 4g");
+    assert!(with_overlays(&[&pod, &options], &[""]).contains("MA016"));
+
+    let raised = patch(
+        "kind: Pod",
+        "- {op: replace, path: /spec/containers/0/resources/limits/memory, value: 8Gi}",
+    );
+    assert!(!with_overlays(&[&pod, &options], &[&raised]).contains("MA016"));
+}
+
+#[test]
+fn the_file_of_a_generator_has_the_version_of_its_pods() {
+    for (image, is_reported) in [
+        ("flink:1.20.1", false),
+        ("flink:2.0.0", true),
+        ("shop/wren-flink:1.14.0", true),
+    ] {
+        let found = findings(&[
+            (
+                "kustomization.yaml",
+                "resources: [a.yaml]\nconfigMapGenerator: [{name: conf, files: [config.yaml]}]",
+            ),
+            (
+                "a.yaml",
+                &with_config_map("jobmanager", image, "args: [jobmanager]"),
+            ),
+            (
+                "config.yaml",
+                "state.backend: filesystem\nexecution.checkpointing.interval: 60s\n",
+            ),
+        ]);
+        assert_eq!(found.contains("CP006"), is_reported, "{found}");
+    }
+}
+
+#[test]
+fn a_new_tag_only_counts_if_all_overlays_have_it() {
+    let pod = with_config_map("jobmanager", "flink:1.20.1", "args: [jobmanager]");
+    let options = config_map("execution.checkpointing.dir: hdfs:///wren");
+    let older = "images: [{name: flink, newTag: 1.18.1}]";
+
+    let cases: [(&[&str], bool); 3] = [
+        (&[older, older], true),
+        (&[older, "images: [{name: flink, newTag: 1.20.2}]"], false),
+        (
+            &["images: [{name: flink, newName: shop/wren-flink, newTag: 1.14.0}]"],
+            false,
+        ),
+    ];
+    for (overlays, is_too_new) in cases {
+        let found = with_overlays(&[&pod, &options], overlays);
+        assert_eq!(found.contains("KY003"), is_too_new, "{overlays:?}: {found}");
+    }
+}
+
+#[test]
+fn a_replacement_fills_a_value() {
+    let overlay = "replacements: [{targets: [{select: {name: wren}, fieldPaths: ['spec.flinkConfiguration.[heartbeat.timeout]']}]}]";
+    assert!(!with_overlays(&[&deployment(WRONG, "")], &[overlay]).contains("KY004"));
+}
+
+#[test]
+fn objects_of_flux_and_argo_are_overlays() {
+    let patches = "patches: [{target: {name: wren}, patch: '[{op: remove, path: /spec/flinkConfiguration/heartbeat.timeout}]'}]";
+    let flux = format!(
+        "apiVersion: kustomize.toolkit.fluxcd.io/v1\nspec: {{path: ./base, sourceRef: {{}}, {patches}}}"
+    );
+    let argo =
+        format!("kind: Application\nspec: {{source: {{path: base, kustomize: {{{patches}}}}}}}");
+    let with_plain = format!("{argo}\n---\nkind: Application\nspec: {{source: {{path: base}}}}");
+
+    for (objects, is_reported) in [(flux, false), (argo, false), (with_plain, true)] {
+        let found = findings(&[
+            ("base/kustomization.yaml", "resources: [a.yaml]"),
+            ("base/a.yaml", &deployment(WRONG, "")),
+            ("apps/a.yaml", &objects),
+        ]);
+        assert_eq!(found.contains("KY004"), is_reported, "{objects}: {found}");
+    }
+}
