@@ -1,7 +1,9 @@
 //! Manifests and plain files that kustomize changes before a cluster gets them.
 
+use crate::given_files::repository;
 use crate::missing_parts::{config_map, deployment, with_config_map};
 use crate::plain_pods::findings;
+use crate::support::fctl;
 
 const WRONG: &str = "heartbeat.timeout: soon";
 const ON_S3: &str = "state.checkpoints.dir: s3://wren/checkpoints";
@@ -203,4 +205,19 @@ fn objects_of_flux_and_argo_are_overlays() {
         ]);
         assert_eq!(found.contains("KY004"), is_reported, "{objects}: {found}");
     }
+}
+
+#[test]
+fn the_lines_of_a_json_patch_show_no_secret() {
+    let operations = "- {op: add, path: /spec/podTemplate/spec/containers/0/env/0/value, value: Zq8vLk2X}\n\
+                      - {op: add, path: /spec/flinkConfiguration/heartbeat.timeout, value: soon}\n\
+                      - {op: test, path: /spec/flinkConfiguration/s3.secret-key, value: Zq8vR4mN}\n";
+    let directory = repository(&[("patch.yaml", operations)]);
+    let path = directory.path().join("patch.yaml");
+
+    let output = fctl(["validate", &path.to_string_lossy()]).run().stdout;
+    assert!(
+        output.contains("value: soon") && !output.contains("Zq8v"),
+        "{output}"
+    );
 }

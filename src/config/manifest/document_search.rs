@@ -12,7 +12,6 @@ use super::names::{NAMES, PROPERTIES};
 use super::object::Object;
 use super::option_map::{has_option_keys, read_json_patch, read_map};
 use super::option_text::guessed_form;
-use super::patched_values::json_operation;
 use super::place::literal_body;
 use super::template::contains_any;
 use super::{compose, workload};
@@ -69,15 +68,7 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
         }
         if let Some(config) = read_json_patch(root) {
             self.found.add_json_patch(config, root_context);
-            for (path, value) in root.items().filter_map(json_operation) {
-                if let Some((name, value)) = path
-                    .last()
-                    .zip(value)
-                    .filter(|(name, _)| is_sensitive(name))
-                {
-                    self.found.hide(name, value);
-                }
-            }
+            self.hide_patch_secrets(root);
         }
         self.search_below(root, root_context);
 
@@ -88,6 +79,23 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
         }
 
         self.found.finish()
+    }
+
+    /// A path such as `/env/0/value` does not show whether a JSON patch sets a secret. So only the values
+    /// of harmless options stay visible.
+    fn hide_patch_secrets(&mut self, operations: Part<'a>) {
+        for operation in operations.items() {
+            let path = operation.get("path").and_then(Part::text).unwrap_or("");
+            let is_harmless = path
+                .strip_prefix("/spec/flinkConfiguration/")
+                .is_some_and(|key| !is_sensitive(key));
+            if let Some(value) = operation
+                .get("value")
+                .filter(|value| !is_harmless && value.text().is_some())
+            {
+                self.found.hide(path, value);
+            }
+        }
     }
 
     fn search_below(&mut self, part: Part<'a>, context: PartContext<'a>) {
