@@ -14,6 +14,7 @@ pub mod jaas;
 pub mod java;
 pub mod java_properties;
 pub mod kubeconfig;
+pub mod kustomize;
 pub mod legacy;
 pub mod manifest;
 pub mod masters;

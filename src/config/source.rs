@@ -41,7 +41,7 @@ pub struct Text {
     rendering: Option<Arc<Rendering>>,
 }
 
-/// A text that was made from the templates and values of a chart.
+/// A text that was made from the templates and values of a chart, or from the files of an overlay.
 #[derive(Debug)]
 pub struct Rendering {
     /// Its origins are places in `files`.
@@ -50,7 +50,7 @@ pub struct Rendering {
     pub files: Source,
     /// The places of the default values that other files replace.
     pub replaced: Vec<Span>,
-    /// The file whose values were put on top of the default values.
+    /// The file whose values were put on top of the default values, or the kustomization.
     pub values_file: Option<String>,
 }
 
@@ -259,6 +259,14 @@ impl Text {
     fn origin(&self, span: Span) -> Option<(&Source, Span)> {
         let rendering = self.rendering.as_ref()?;
         Some((&rendering.files, rendering.origin(span)?))
+    }
+
+    /// The name of the file in which a part of a rendered text was written, or else the name of the
+    /// text.
+    pub fn file_of(&self, span: Option<Span>) -> &str {
+        let origin = span.and_then(|span| self.origin(span));
+        let file = origin.and_then(|(files, place)| files.joined_file(place.start));
+        file.map_or(&self.name, |(_, file)| &file.name)
     }
 
     /// For a joined or rendered text, the index of the file whose name it has.

@@ -37,6 +37,33 @@ impl TracedText {
         traced
     }
 
+    /// The text of a YAML scalar. Each line gets its origin from `written`, which can also have
+    /// quotes and indentation.
+    pub fn of_scalar(text: &str, written: &Self) -> Self {
+        let mut traced = Self::default();
+        let mut rest = written.as_str();
+        for line in text.split_inclusive('\n') {
+            let content = line.trim_end_matches('\n');
+            let Some((_, after)) = rest.split_once(content) else {
+                // Escapes or folded lines. Searching on would take quadratic time.
+                rest = "";
+                traced.push(line, written.first_origin());
+                continue;
+            };
+
+            rest = after;
+            let end = written.text.len() - after.len();
+            traced.push_part(written, Span::new(end - content.len(), end), None);
+            traced.push(&line[content.len()..], None);
+        }
+        traced
+    }
+
+    /// Where its first piece was written.
+    pub fn first_origin(&self) -> Option<Span> {
+        self.pieces.first().map(|piece| piece.origin)
+    }
+
     pub fn as_str(&self) -> &str {
         &self.text
     }

@@ -3,6 +3,7 @@
 //! miette needs quadratic time with a whole file: it scans the text from the first byte for every
 //! finding, and prints all lines between two labels.
 
+use crate::config::manifest::contains_any;
 use crate::config::source::floor_boundary;
 use crate::visible;
 use std::ops::Range;
@@ -34,12 +35,17 @@ impl Excerpt {
         let start = floor_boundary(text, range.start);
         let end = floor_boundary(text, range.end.max(start));
 
+        let context_lines = if may_have_unmarked_secret(text) {
+            0
+        } else {
+            CONTEXT_LINES
+        };
         let mut excerpt_start = line_start(text, start);
-        for _ in 0..CONTEXT_LINES {
+        for _ in 0..context_lines {
             excerpt_start = line_start(text, excerpt_start.saturating_sub(1));
         }
         let mut excerpt_end = end;
-        for _ in 0..=CONTEXT_LINES {
+        for _ in 0..=context_lines {
             excerpt_end = next_line_start(text, excerpt_end);
         }
 
@@ -78,6 +84,23 @@ impl Excerpt {
             .map(|last| self.escapes[last].1);
         offset + added.unwrap_or(0)
     }
+}
+
+/// True for a file in which only another file shows whether a value is a secret: a patch, a
+/// generator, or the values in an object. Its excerpts have only the line with the finding.
+pub(super) fn may_have_unmarked_secret(text: &str) -> bool {
+    const SIGNS: [&str; 8] = [
+        " op: ",
+        "{op: ",
+        "\"op\":",
+        "Generator:",
+        " patch: |",
+        "patchesStrategicMerge:",
+        " values: |",
+        " valuesContent: |",
+    ];
+
+    contains_any(text, &SIGNS)
 }
 
 fn line_start(text: &str, offset: usize) -> usize {

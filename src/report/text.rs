@@ -3,7 +3,7 @@
 //! This is the only file that uses miette. The source lines that it shows come from the masked
 //! text, never from the file itself.
 
-use super::excerpt::Excerpt;
+use super::excerpt::{Excerpt, may_have_unmarked_secret};
 use super::folded::lines_text;
 use super::screen::Screen;
 use super::wrap::{wrapped, wrapped_line};
@@ -420,6 +420,10 @@ fn excerpt(file: &File, name: &str, span: Span, labels: &[LabeledSpan]) -> Optio
     let start_line = position.line.saturating_sub(lines_before_finding);
 
     let mut excerpt = Excerpt::new(name, masked, start..end, start_line);
+    if excerpt.text.trim_end().contains('\n') && may_have_unmarked_secret(masked) {
+        return None;
+    }
+
     excerpt.column = position.column.saturating_sub(1);
     (excerpt.text.len() < MAX_EXCERPT_BYTES).then_some(excerpt)
 }

@@ -53,7 +53,8 @@ fn check(subject: &Subject<'_>, rules: &[&Rule], ran: RuleFilter<'_>, found: &mu
     }
 
     // With the other parts of a configuration, or with other values, a rule can find more.
-    let is_whole = subject.target.completeness != Completeness::Part;
+    let is_whole =
+        subject.target.completeness != Completeness::Part && !subject.target.started.has_overlay;
     let can_judge = |rule: &Rule| is_whole && subject.config.load == Load::Ok && ran(rule);
     let unused = unused_comments(subject, &|word| why_idle(word, rules, &can_judge), found);
     found.retain(|finding| !is_ignored(comments, subject.file, finding));

@@ -134,3 +134,50 @@ fn a_baseline_of_the_rendered_chart_covers_the_values_alone() {
     assert_eq!(count(&["prod.yaml"]), 1);
     assert_eq!(count(&["--baseline", "known", "prod.yaml"]), 0);
 }
+
+fn application(helm: &str) -> String {
+    format!(
+        "apiVersion: argoproj.io/v1alpha1\nkind: Application\nspec:\n  source:\n    path: charts/wren\n    helm:\n      {helm}\n"
+    )
+}
+
+#[test]
+fn a_chart_is_rendered_with_the_values_of_each_object() {
+    let defaults = "flinkVersion: v1_20\nflinkConfiguration:\n  heartbeat.timeout: soon\n";
+    let correct = "flinkConfiguration: {heartbeat.timeout: 60s}";
+    let first = application(&format!("valuesObject: {{{correct}}}"));
+    let cases = [
+        ("releaseName: heron", true),
+        ("values: |\n        debug: true", true),
+        ("values: |\n        debug: true\n        CORRECT", false),
+        ("valuesObject:\n        debug: true", true),
+        ("valuesObject:\n        debug: true\n        CORRECT", false),
+        ("valueFiles: [elsewhere.yaml]", false),
+    ];
+
+    for (helm, is_reported) in cases {
+        let second = application(&helm.replace("CORRECT", correct));
+        let found = with_chart(
+            defaults,
+            &[("apps/a.yaml", &first), ("apps/b.yaml", &second)],
+        );
+        assert_eq!(
+            found.contains("KY004: with b.yaml"),
+            is_reported,
+            "{helm}: {found}"
+        );
+    }
+}
+
+#[test]
+fn one_object_can_lack_an_option_that_another_one_sets() {
+    let complete = application(&format!("valuesObject: {{{DIRECTORY}}}"));
+    let incomplete = application("releaseName: heron");
+
+    let found = with_chart(
+        DEFAULTS,
+        &[("apps/a.yaml", &complete), ("apps/b.yaml", &incomplete)],
+    );
+    assert_eq!(found.matches("HA003").count(), 1, "{found}");
+    assert!(found.contains("HA003: with b.yaml"), "{found}");
+}

@@ -1,6 +1,6 @@
 //! Manifests and plain files that kustomize changes before a cluster gets them.
 
-use crate::given_files::repository;
+use crate::given_files::{repository, validate};
 use crate::missing_parts::{config_map, deployment, with_config_map};
 use crate::plain_pods::findings;
 use crate::support::fctl;
@@ -162,14 +162,14 @@ fn the_file_of_a_generator_has_the_version_of_its_pods() {
 }
 
 #[test]
-fn a_new_tag_only_counts_if_all_overlays_have_it() {
+fn a_new_tag_is_the_flink_version_unless_the_image_is_that_of_a_job() {
     let pod = with_config_map("jobmanager", "flink:1.20.1", "args: [jobmanager]");
     let options = config_map("execution.checkpointing.dir: hdfs:///wren");
     let older = "images: [{name: flink, newTag: 1.18.1}]";
 
     let cases: [(&[&str], bool); 3] = [
         (&[older, older], true),
-        (&[older, "images: [{name: flink, newTag: 1.20.2}]"], false),
+        (&[older, "images: [{name: flink, newTag: 1.20.2}]"], true),
         (
             &["images: [{name: flink, newName: shop/wren-flink, newTag: 1.14.0}]"],
             false,
@@ -220,4 +220,108 @@ fn the_lines_of_a_json_patch_show_no_secret() {
         output.contains("value: soon") && !output.contains("Zq8v"),
         "{output}"
     );
+}
+
+fn sets_limit(limit: &str) -> String {
+    let operation = format!(
+        "- {{op: add, path: /spec/containers/0/resources, value: {{limits: {{memory: {limit}}}}}}}"
+    );
+    patch("kind: Pod", &operation)
+}
+
+#[test]
+fn each_overlay_is_checked_with_its_own_memory_limit() {
+    let options = config_map("jobmanager.memory.process.size: 2g");
+    let pod = with_config_map(
+        "jobmanager",
+        "flink:1.18.1",
+        "args: [jobmanager], resources: {limits: {memory: 1Gi}}",
+    );
+
+    let found = with_overlays(
+        &[&options, &pod],
+        &[&sets_limit("2Gi"), &sets_limit("1500Mi")],
+    );
+    assert_eq!(found.matches("MA016").count(), 1, "{found}");
+    assert!(found.contains("1500Mi"), "{found}");
+
+    // The check of the base reports this one already, at the ConfigMap.
+    let found = with_overlays(
+        &[&options, &pod],
+        &["images: [{name: flink, newTag: 1.18.0}]"],
+    );
+    assert_eq!(found.matches("MA016").count(), 1, "{found}");
+}
+
+#[test]
+fn an_option_can_be_missing_after_all_patches() {
+    let base = deployment("high-availability.type: kubernetes", "");
+    let complete = sets_option("high-availability.storageDir", "'s3://wren/ha'");
+    let incomplete = sets_option("heartbeat.timeout", "'60000'");
+
+    let found = with_overlays(&[&base, ""], &[&complete, &incomplete]);
+    assert_eq!(found.matches("HA003").count(), 1, "{found}");
+    assert!(
+        found.contains("HA003: with prod/kustomization.yaml"),
+        "{found}"
+    );
+
+    let ignored = format!("# fctl: ignore-file[HA003]\n{base}");
+    assert!(!with_overlays(&[&ignored, ""], &[&incomplete]).contains("HA003"));
+    let ignoring = format!("# fctl: ignore-file[HA003]\n{incomplete}");
+    assert!(!with_overlays(&[&base, ""], &[&ignoring]).contains("HA003"));
+}
+
+#[test]
+fn an_overlay_that_is_not_built_is_named() {
+    let cases = [
+        (
+            "configMapGenerator: [{name: a, namespace: x, literals: &b [config.yaml=]}, {name: a, literals: *b}]",
+            "copies of one ConfigMap",
+        ),
+        ("transformers: [a.yaml]", "it uses `transformers`"),
+        (
+            "patches: [{path: 'https://user:token@git.example/a'}]",
+            "it cannot read a URL",
+        ),
+        ("patches: []\ncomponents: [.]", "too many kustomizations"),
+        ("patches: [{path: endless.yaml}]", "too large"),
+    ];
+    for (lines, reason) in cases {
+        let directory = repository(&[
+            ("kustomization.yaml", "resources: [base]"),
+            (
+                "base/kustomization.yaml",
+                &format!("resources: [a.yaml]\n{lines}"),
+            ),
+            ("base/a.yaml", &deployment("rest.port: '80'", "")),
+            ("base/endless.yaml", "spec: &a {a: *a, b: *a}"),
+        ]);
+        let report = validate(directory.path(), &["--recursive", "."]).stdout;
+        assert!(report.contains(reason), "{report}");
+    }
+}
+
+#[test]
+fn a_finding_in_a_patch_shows_no_other_line() {
+    let operations = "- {op: add, path: /spec/job/args/-, value: Zq8vLk2Xw9}\n    - {op: add, path: /spec/job/upgradeMode, value: never}";
+    let directory = repository(&[
+        (".git/HEAD", ""),
+        (
+            "a.yaml",
+            &deployment("rest.port: '80'", "job: {args: [--password]}"),
+        ),
+        (
+            "kustomization.yaml",
+            &format!("resources: [a.yaml]\n{}", patch("name: wren", operations)),
+        ),
+    ]);
+    let path = directory.path().to_str().expect("UTF-8");
+
+    let report = fctl(["validate", "--recursive", path]).run().stdout;
+    assert!(
+        report.contains("value: never") && report.contains("with kustomization.yaml"),
+        "{report}"
+    );
+    assert!(!report.contains("Zq8v"), "{report}");
 }

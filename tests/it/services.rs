@@ -79,13 +79,23 @@ fn a_service_without_the_ports_of_the_job_manager() {
 #[test]
 fn services_that_can_have_other_names_are_not_judged() {
     let worker = deployment("taskmanager", TASK_MANAGER);
-    let other_name = service("quay-service", &[6123, 6124, 8081]);
+    let other_name = service("jobmanager", &[6123, 6124, 8081]);
     let template = "kind: Service\nmetadata: {name: {{ .Values.name }}}\n";
     let prefix = "namePrefix: quay-\nresources: [service.yaml, master.yaml, worker.yaml]\n";
     for further in [("more.yaml", template), ("kustomization.yaml", prefix)] {
         let run = validate(&worker, &[("service.yaml", &other_name), further]);
         assert!(run.rules().is_empty(), "{}", further.0);
     }
+
+    let wrong_prefix = prefix.replace("quay-", "live-");
+    let run = validate(
+        &worker,
+        &[
+            ("service.yaml", &other_name),
+            ("kustomization.yaml", &wrong_prefix),
+        ],
+    );
+    assert_eq!(run.rules(), ["MA018"]);
 }
 
 #[test]

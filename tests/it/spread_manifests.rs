@@ -48,7 +48,8 @@ fn variable(name: &str, value: &str) -> String {
 
 /// The findings of a rule for a base with one file. `overlay` is the end of a kustomization.
 fn of_base(rule: &str, base: &str, overlay: &str) -> Vec<String> {
-    let overlay = format!("resources: [../../base]\n{overlay}\n");
+    // These patches are empty, so the built overlay still has the fault.
+    let overlay = format!("# fctl: ignore-file[{rule}]\nresources: [../../base]\n{overlay}\n");
     let patch = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: quay}\n";
     let component = "kind: Component\npatches: [{target: {kind: ConfigMap}, patch: '[]'}]\n";
     let files = [

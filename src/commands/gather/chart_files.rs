@@ -148,7 +148,7 @@ fn read_helmignore(chart: &Path, bounds: &Bounds) -> Gitignore {
 /// A file that fctl does not read gets an unknown text, so that `.Files.Glob` finds its name.
 fn read_inserted_file(chart: &Path, path: &str, bounds: &Bounds) -> Option<ChartFile> {
     let full_path = chart.join(path);
-    let source = if INSERTED_EXTENSIONS.iter().any(|end| path.ends_with(end)) {
+    let source = if is_insertable(path) {
         read_source(&full_path, bounds)?
     } else {
         Source::new(full_path.display().to_string(), UNKNOWN_VALUE.to_owned())
@@ -255,7 +255,12 @@ fn may_install(helmfile: &Path, chart: &Path, bounds: &Bounds) -> bool {
     })
 }
 
-fn read_source(path: &Path, bounds: &Bounds) -> Option<Source> {
+/// True for a file that fctl reads when a template or a generator inserts it.
+pub(super) fn is_insertable(path: &str) -> bool {
+    INSERTED_EXTENSIONS.iter().any(|end| path.ends_with(end))
+}
+
+pub(super) fn read_source(path: &Path, bounds: &Bounds) -> Option<Source> {
     let text = bounds.contain(path).then(|| read_text(path))??;
     let name = path.display().to_string();
     (text.len() <= MOST_TEMPLATE_BYTES).then(|| Source::new(name, text))

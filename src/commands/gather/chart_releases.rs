@@ -3,12 +3,14 @@
 use super::account_permissions::scope_of;
 use super::chart_files::{ChartFile, is_subchart, read_chart_files, read_other_values};
 use super::directory_names::is_old_copy;
-use crate::config::Source;
+use super::overlays::is_patched;
+use super::project_values::ProjectValues;
 use crate::config::helm::environment::ValuesPurpose;
 use crate::config::helm::inline_values::dependency_keys;
 use crate::config::helm::other_values::top_keys;
 use crate::config::helm::render::{OUTER_CHART, OUTER_VALUES};
 use crate::config::manifest::contains_any;
+use crate::config::{Source, Span};
 use crate::io::Bounds;
 use std::cell::LazyCell;
 use std::collections::HashSet;
@@ -17,10 +19,15 @@ use std::path::{Path, PathBuf};
 /// In a project with more charts, fctl does not find out to which one a file outside of them belongs.
 const MOST_CHARTS: usize = 50;
 
+/// Further objects that install one chart are neither checked nor listed.
+const MOST_OBJECTS: usize = 100;
+
 /// A file for `helm install --values`.
 pub(super) struct ChartRelease {
     /// The file, named by its path in the search: `./chart/values-prod.yaml`.
     pub(super) values: Source,
+    /// Where the values stand, if the file has an object of Argo CD or Flux around them.
+    pub(super) place: Option<Span>,
     /// Other files that the same `helm install` can get, such as `values-common.yaml`.
     pub(super) companions: Vec<Source>,
 }
@@ -41,7 +48,9 @@ pub(super) fn find_releases(
     bounds: &Bounds,
 ) -> Option<Vec<ChartRelease>> {
     if !is_subchart(chart) {
-        return releases_with_keys(chart, &known_keys(files), bounds);
+        let mut releases = releases_with_keys(chart, &known_keys(files), bounds)?;
+        releases.extend(releases_in_objects(chart, bounds).unwrap_or_default());
+        return Some(releases);
     }
 
     let (_, outer_values) = files.iter().find(|(path, _)| path == OUTER_VALUES)?;
@@ -52,6 +61,25 @@ pub(super) fn find_releases(
     known.extend(dependency_keys(&outer_chart.text, name));
 
     releases_with_keys(chart.ancestors().nth(2)?, &known, bounds)
+}
+
+/// The objects that install the chart, without those to which kustomize can add values.
+fn releases_in_objects(chart: &Path, bounds: &Bounds) -> Option<Vec<ChartRelease>> {
+    let description = bounds.real_path(&chart.join("Chart.yaml"))?;
+    let found = &ProjectValues::inline_values(chart, bounds).releases;
+
+    let unchanged = found
+        .iter()
+        .filter(|(file, _)| !is_patched(Path::new(&file.name), bounds));
+    let releases = unchanged.filter_map(|(file, place)| {
+        let path = Candidate::new(file, chart, description.parent()?)?.searched_path;
+        Some(ChartRelease {
+            values: Source::new(path.display().to_string(), &file.text),
+            place: Some(*place),
+            companions: Vec::new(),
+        })
+    });
+    Some(releases.take(MOST_OBJECTS).collect())
 }
 
 fn releases_with_keys(
@@ -136,6 +164,7 @@ impl<'a> Candidate<'a> {
         });
         ChartRelease {
             values: Source::new(self.searched_path.display().to_string(), &self.source.text),
+            place: None,
             companions: companions.map(|other| other.source.clone()).collect(),
         }
     }

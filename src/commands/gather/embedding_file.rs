@@ -6,12 +6,13 @@ use super::deployment_image::describe_image;
 use super::file_text::{FileText, LoadedConfigs};
 use super::operator_files::OperatorFiles;
 use super::{account_permissions, chart, compose_checks, files_around, kustomize, related_files};
-use super::{embedded, overlays, refused_chart, rendered_chart};
+use super::{built_overlay, embedded, overlays, refused_chart, rendered_chart};
 use crate::cli::shared::TargetArgs;
 use crate::config::decode::{self, Encoding};
 use crate::config::manifest::{
     self, EmbeddedConfig, Form, KnownImages, Manifest, OperatorDefaults,
 };
+use crate::config::yaml::document::documents;
 use crate::config::{self, Config, Note, NoteKind, Reader, Source};
 use crate::error::Error;
 use crate::flink::Version;
@@ -47,6 +48,8 @@ pub(super) fn read(
         manifest.inner.retain(|inner| !inner.is_guess);
     }
     if file_name == FileName::Yaml && !is_object {
+        check_is_no_template(text, &content)?;
+
         // It is a config.yaml with invalid YAML. What that means depends on the Flink version.
         manifest.failures.clear();
     }
@@ -80,6 +83,26 @@ pub(super) fn read(
     Ok(None)
 }
 
+/// Fails if a `config.yaml` in a directory `templates` is only valid YAML after it was rendered.
+/// Ansible's templates need no `.j2`.
+fn check_is_no_template(text: &FileText<'_>, content: &str) -> Result<(), Error> {
+    let is_broken = text.name.rsplit('/').nth(1) == Some("templates")
+        && content.contains("jobmanager")
+        && documents(content).any(|(_, document)| document.is_err());
+
+    match is_broken
+        .then(|| manifest::template_reason(content))
+        .flatten()
+    {
+        Some(reason) => Err(Error::NotJudged {
+            path: text.name.clone(),
+            reason: reason.to_owned(),
+            help: "".into(),
+        }),
+        None => Ok(()),
+    }
+}
+
 fn known_images(text: &FileText<'_>, content: &str) -> KnownImages {
     let replaced = text
         .path
@@ -91,12 +114,23 @@ fn known_images(text: &FileText<'_>, content: &str) -> KnownImages {
     }
 }
 
-/// The configurations that a template of a chart prints with other values than the default ones.
+/// The configurations that a template of a chart prints with other values than the default ones,
+/// or that a kustomization builds.
 pub(super) fn read_releases(
     text: &FileText<'_>,
     args: &TargetArgs,
     options: LoadOptions,
 ) -> LoadedConfigs {
+    match built_overlay::load(text, args, options) {
+        Some(Ok((mut configs, defaults))) => {
+            configs.retain(Result::is_ok);
+            describe_operator(text, defaults, &mut configs);
+            return configs;
+        }
+        Some(Err(left_out)) => return vec![Err(left_out)],
+        None => {}
+    }
+
     let mut all = Vec::new();
     for release in rendered_chart::load_releases(text, args, options) {
         match release {
@@ -153,7 +187,8 @@ fn load(
         chart::find_unread_values(chart, &mut configs);
     }
     rendered_chart::remove_rendered_values(text, options, &mut configs);
-    if is_object && kustomize::is_patch(text) {
+    let is_patch = |path| kustomize::is_patch(path, &text.file.bounds);
+    if is_object && text.path.as_deref().is_some_and(is_patch) {
         for loaded in configs.iter_mut().flatten() {
             loaded.target.completeness = Completeness::Part;
         }

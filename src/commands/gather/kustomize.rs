@@ -1,7 +1,6 @@
 //! Finds out what kustomize does with a manifest: whether it is only a patch, and which other files
 //! belong to it.
 
-use super::file_text::FileText;
 use super::helmfile::join;
 use crate::config::decode;
 use crate::config::manifest::Patches;
@@ -10,7 +9,7 @@ use crate::io::Bounds;
 use std::path::{Path, PathBuf};
 
 /// The names that kustomize looks for.
-const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+pub(super) const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /// The fields that list files and directories with objects.
 pub(super) const RESOURCES: [&str; 3] = ["resources", "bases", "components"];
@@ -18,12 +17,13 @@ pub(super) const RESOURCES: [&str; 3] = ["resources", "bases", "components"];
 /// A patch can be this many directories below the file that names it.
 const MOST_LEVELS: usize = 3;
 
+pub(crate) fn is_kustomization(path: &Path) -> bool {
+    NAMES.iter().any(|name| path.ends_with(name))
+}
+
 /// True if a `kustomization.yaml` uses the file as a patch, or contains it.
-pub(super) fn is_patch(text: &FileText<'_>) -> bool {
-    let Some(path) = text.path.as_deref() else {
-        return false;
-    };
-    if NAMES.iter().any(|name| path.ends_with(name)) {
+pub(super) fn is_patch(path: &Path, bounds: &Bounds) -> bool {
+    if is_kustomization(path) {
         return true;
     }
 
@@ -31,7 +31,7 @@ pub(super) fn is_patch(text: &FileText<'_>) -> bool {
     directories
         .flat_map(|directory| NAMES.map(|name| (directory, name)))
         .any(|(directory, name)| {
-            let read = text.file.bounds.read_beside(&directory.join(name));
+            let read = bounds.read_beside(&directory.join(name));
             let bytes = read.and_then(Result::ok).unwrap_or_default();
             names_patch(&decode::decode_text(&bytes).text, directory, path)
         })

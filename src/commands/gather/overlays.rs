@@ -14,6 +14,7 @@ use std::cell::Cell;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// The kustomization that lists a manifest is in one of this many directories above the file.
 const MOST_LEVELS: usize = 3;
@@ -59,6 +60,7 @@ pub(super) fn mark_patched(
 
     for loaded in configs.iter_mut().flatten() {
         let target = &mut loaded.target;
+        target.started.has_overlay = !of_overlays.iter().all(Patches::is_empty);
         target.started.replaced_values.clone_from(&replaced_values);
         let Some(object) = &mut target.object else {
             continue;
@@ -88,13 +90,38 @@ pub(super) fn replaced_images(path: &Path, content: &str, bounds: &Bounds) -> Kn
 
 /// The patches of each overlay that uses a file. `None` if there is no such overlay.
 fn patches_of(path: &Path, bounds: &Bounds) -> Option<Vec<Patches>> {
-    static KNOWN: Cache<(PathBuf, bool), Overlays> = Cache::new();
-
     let path = bounds.real_path(path)?;
-    let top = top_directory(&path, bounds)?;
-    let key = (top.to_owned(), bounds.is_search());
-    let overlays = KNOWN.get(key, || Overlays::read(top, bounds));
-    Some(overlays.patches_of(&path)).filter(|all| !all.is_empty())
+    Some(Overlays::around(&path, bounds)?.patches_of(&path)).filter(|all| !all.is_empty())
+}
+
+/// True if a kustomization that uses the file has patches, or if the file is a patch itself.
+pub(super) fn is_patched(path: &Path, bounds: &Bounds) -> bool {
+    kustomize::is_patch(path, bounds)
+        || patches_of(path, bounds).is_some_and(|all| !all.iter().all(Patches::is_empty))
+}
+
+/// The number of kustomizations in the project of a file.
+pub(super) fn count_around(path: &Path, bounds: &Bounds) -> usize {
+    let overlays = bounds
+        .real_path(path)
+        .and_then(|path| Overlays::around(&path, bounds));
+    overlays.map_or(0, |overlays| overlays.components.len())
+}
+
+/// False if another kustomization uses this one, or if Flux or Argo CD changes its objects.
+pub(super) fn is_last_step(kustomization: &Path, bounds: &Bounds) -> bool {
+    let path = bounds.real_path(kustomization).unwrap_or_default();
+    let (Some(overlays), Some(directory)) = (Overlays::around(&path, bounds), path.parent()) else {
+        return false;
+    };
+
+    let only_deploys = |user: &PathBuf| {
+        !user.is_dir() && overlays.patches.get(user).is_some_and(Patches::is_empty)
+    };
+    overlays
+        .users
+        .get(directory)
+        .is_none_or(|users| users.iter().any(only_deploys))
 }
 
 /// Where the search for overlays begins. `None` if no kustomization can list the file.
@@ -118,6 +145,15 @@ fn top_directory<'a>(real_path: &'a Path, bounds: &Bounds) -> Option<&'a Path> {
 }
 
 impl Overlays {
+    /// Reads a project once for all of its files.
+    fn around(real_path: &Path, bounds: &Bounds) -> Option<Arc<Self>> {
+        static KNOWN: Cache<(PathBuf, bool), Overlays> = Cache::new();
+
+        let top = top_directory(real_path, bounds)?;
+        let key = (top.to_owned(), bounds.is_search());
+        Some(KNOWN.get(key, || Self::read(top, bounds)))
+    }
+
     /// Reads the kustomizations in and below a directory, those near to it first.
     fn read(top: &Path, bounds: &Bounds) -> Self {
         let mut overlays = Self::default();
@@ -176,18 +212,22 @@ impl Overlays {
     /// between them.
     fn patches_of(&self, file: &Path) -> Vec<Patches> {
         let users = reachable(BTreeSet::from([file]), &self.users);
-        let mut between: BTreeMap<&Path, BTreeSet<&Path>> = BTreeMap::new();
+        let mut between: BTreeMap<&Path, Vec<(usize, &Path)>> = BTreeMap::new();
         for user in users
             .into_iter()
             .filter(|user| self.patches.contains_key(*user))
             .take(MOST_OVERLAYS)
         {
             let above = reachable(BTreeSet::from([user]), &self.users).into_iter();
+            let user_count = above.len();
             for outermost in above
                 .filter(|path| !self.users.contains_key(*path))
                 .take(MOST_OVERLAYS)
             {
-                between.entry(outermost).or_default().insert(user);
+                between
+                    .entry(outermost)
+                    .or_default()
+                    .push((user_count, user));
             }
         }
 
@@ -197,15 +237,13 @@ impl Overlays {
             .collect()
     }
 
-    /// The patches of kustomizations that use each other, from the base outwards.
-    fn merged_patches(&self, directories: BTreeSet<&Path>) -> Patches {
-        let mut ordered = Vec::from_iter(directories);
-        ordered.sort_by_cached_key(|directory| {
-            Reverse(reachable(BTreeSet::from([*directory]), &self.users).len())
-        });
+    /// The patches of kustomizations that use each other, from the base outwards. Each has the
+    /// number of its direct and indirect users.
+    fn merged_patches(&self, mut chain: Vec<(usize, &Path)>) -> Patches {
+        chain.sort_by_key(|(user_count, _)| Reverse(*user_count));
 
         let mut all = Patches::default();
-        for directory in ordered {
+        for (_, directory) in chain {
             let listed = self.components.get(directory).into_iter().flatten();
             let components = listed.flat_map(|component| {
                 reachable(BTreeSet::from([component.as_path()]), &self.components)

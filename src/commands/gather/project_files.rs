@@ -61,6 +61,16 @@ pub(super) struct SelectedFiles<'a> {
     pub(super) is_complete: bool,
 }
 
+/// The Git repository of a file or directory, or else the directory that is searched.
+pub(super) fn project_directory<'a>(real_path: &'a Path, bounds: &Bounds) -> Option<&'a Path> {
+    let levels = || {
+        let all = real_path.ancestors();
+        all.take_while(|level| bounds.contain_real_path(level))
+    };
+    let repository = levels().find(|level| level.join(".git").exists());
+    repository.or_else(|| levels().last().filter(|_| bounds.is_search()))
+}
+
 impl ProjectFiles {
     /// Lists a directory with all directories below it.
     pub(super) fn below(top: &Path) -> Self {

@@ -4,11 +4,12 @@ use super::account_permissions::{ProjectScope, scope_of};
 use super::cache::Cache;
 use super::containers::read_text;
 use super::files_around::{has_extension, is_yaml};
-use crate::config::Source;
+use super::project_files::project_directory;
 use crate::config::helm::inline_values::{
     chart_name, dependency_keys, values_below, values_in_objects,
 };
 use crate::config::manifest::{contains_any, is_object};
+use crate::config::{Source, Span};
 use crate::io::Bounds;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -24,12 +25,20 @@ const MOST_VALUES: usize = 300;
 pub(super) struct ProjectValues {
     /// Files such as `envs/prod.yaml` that have options for Flink below a key such as `flinkConfiguration`.
     pub(super) plain_files: BTreeSet<PathBuf>,
-    /// The texts with objects that install charts.
-    installers: Vec<String>,
+    /// The files with objects that install charts.
+    installers: Vec<Source>,
     /// The directory and the `Chart.yaml` of each chart.
     charts: Vec<(PathBuf, String)>,
     /// The files that can have values for the chart above them.
     named_files: Vec<PathBuf>,
+}
+
+/// What objects and other charts give to one chart.
+#[derive(Default)]
+pub(super) struct ChartUses {
+    pub(super) values: Vec<Source>,
+    /// The file of each object that has all values for a release, and the place of the values.
+    pub(super) releases: Vec<(Source, Span)>,
 }
 
 impl ProjectValues {
@@ -53,7 +62,8 @@ impl ProjectValues {
         if path.ends_with("Chart.yaml") {
             self.charts.push((path.with_file_name(""), text));
         } else if contains_any(&text, &["kind: Application", "kind: Helm", "helmCharts:"]) {
-            self.installers.push(text);
+            self.installers
+                .push(Source::new(path.display().to_string(), text));
         } else if contains_any(&text, &["flinkConf", "flinkProperties"]) && !is_object(&text) {
             self.plain_files.insert(path);
         } else if path
@@ -65,24 +75,45 @@ impl ProjectValues {
     }
 
     /// The values for a chart that stand inside of objects, or in the values of another chart.
-    pub(super) fn inline_values(chart: &Path, bounds: &Bounds) -> Option<Vec<Source>> {
+    pub(super) fn inline_values(chart: &Path, bounds: &Bounds) -> Arc<ChartUses> {
+        static KNOWN: Cache<(PathBuf, bool), ChartUses> = Cache::new();
+
+        let key = (chart.to_owned(), bounds.is_search());
+        KNOWN.get(key, || {
+            Self::read_inline_values(chart, bounds).unwrap_or_default()
+        })
+    }
+
+    fn read_inline_values(chart: &Path, bounds: &Bounds) -> Option<ChartUses> {
         let description = bounds.real_path(&chart.join("Chart.yaml"))?;
         let project = Self::around(&description, bounds)?;
         let name = chart_name(&read_text(&description)?)?;
         let chart = description.parent()?;
+        let root = project_directory(chart, bounds).unwrap_or(chart);
         let names = [name.as_str(), chart.file_name()?.to_str()?];
 
         let installers = project
             .installers
             .iter()
-            .filter(|text| contains_any(text, &names));
-        let of_objects = installers.flat_map(|text| values_in_objects(text, &name, chart));
+            .filter(|file| contains_any(&file.text, &names));
+        let mut releases = Vec::new();
+        let of_objects = installers.flat_map(|file| {
+            let found = values_in_objects(&file.text, &name, chart, root);
+            releases.extend(
+                found
+                    .releases
+                    .into_iter()
+                    .map(|place| (file.clone(), place)),
+            );
+            found.texts
+        });
         let of_charts = project
             .charts
             .iter()
             .flat_map(|outer| project.values_of_outer_chart(outer, chart, &name));
         let texts = of_objects.chain(of_charts).take(MOST_VALUES);
-        Some(texts.map(|text| Source::new("", text)).collect())
+        let values = texts.map(|text| Source::new("", text)).collect();
+        Some(ChartUses { values, releases })
     }
 
     fn values_of_outer_chart(

@@ -7,8 +7,9 @@ use super::file_text::FileText;
 use super::files_around::is_yaml;
 use super::kustomize::{Kustomization, generated_config_map, read_kustomization};
 use super::overlays::replaced_images;
+use super::project_files::project_directory;
 use super::skipped_searches::skip_search;
-use super::workload_checks::{project_directory, remove_refuted_faults};
+use super::workload_checks::remove_refuted_faults;
 use crate::config::decode;
 use crate::config::manifest::{
     ConfigMapUsers, EmbeddedConfig, Manifest, ObjectIndex, OperatorDefaults, RelatedObjects,

@@ -10,15 +10,14 @@ use super::chart_releases::find_releases;
 use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
 use super::project_values::ProjectValues;
+use super::rendered_objects::{entries, report_files, search};
 use super::workload_checks;
 use crate::cli::shared::TargetArgs;
 use crate::config::helm::other_values::OtherValues;
 use crate::config::helm::render::{OUTER_VALUES, RELEASE_VALUES, RenderedTemplate};
-use crate::config::manifest::{
-    self, EmbeddedConfig, FaultKind, Manifest, ObjectIndex, OperatorDefaults, ServiceFault,
-};
+use crate::config::manifest::{EmbeddedConfig, FaultKind, OperatorDefaults, ServiceFault};
 use crate::config::source::Rendering;
-use crate::config::{Config, Entry, Load, Origin, Source, Span};
+use crate::config::{Entry, Origin, Source, Span};
 use crate::error::Error;
 use crate::flink::target::{Completeness, FileName};
 use crate::io::Bounds;
@@ -137,9 +136,9 @@ impl FlinkChart {
     }
 
     fn read(directory: &Path, bounds: &Bounds) -> Option<Self> {
-        Self::render(read_chart_files(directory, bounds)?, || {
+        Self::render(read_chart_files(directory, bounds)?, None, || {
             let mut others = read_other_values(directory, bounds)?;
-            others.extend(ProjectValues::inline_values(directory, bounds).unwrap_or_default());
+            others.extend_from_slice(&ProjectValues::inline_values(directory, bounds).values);
             Some(others)
         })
     }
@@ -160,7 +159,7 @@ impl FlinkChart {
 
             let mut files = files.clone();
             files.push((RELEASE_VALUES.to_owned(), release.values));
-            if let Some(chart) = Self::render(files, || Some(release.companions)) {
+            if let Some(chart) = Self::render(files, release.place, || Some(release.companions)) {
                 searched_bytes += chart.config_starts.len() * chart.rendering.text.as_str().len();
                 rendered.charts.push(chart);
             }
@@ -171,10 +170,14 @@ impl FlinkChart {
     /// `read_others` returns the files that can replace the values of `files`.
     fn render(
         files: Vec<ChartFile>,
+        release_place: Option<Span>,
         read_others: impl FnOnce() -> Option<Vec<Source>>,
     ) -> Option<Self> {
         let chart = JoinedChart::new(files);
-        let rendered = chart.for_renderer().render()?;
+        let rendered = chart
+            .for_renderer()
+            .with_release_at(release_place)
+            .render()?;
         let (manifest, _) = search(rendered.text.as_str());
         if manifest.inner.is_empty() {
             return None;
@@ -215,12 +218,15 @@ impl FlinkChart {
         });
         let used_lines = in_values.map(|place| source.position(place.start).line);
 
+        let sources: Vec<Source> = files.iter().map(|(_, file)| file.clone()).collect();
         Some(Self {
-            report_files: report_files(&files, &rendering, &manifest),
+            report_files: report_files(&sources, &rendering, &manifest),
             used_lines: used_lines.collect(),
             config_starts: manifest.inner.iter().map(config_start).collect(),
-            // `--set` and files with any name can add to a release.
-            has_other_options: other_values.exist || configures_operator || release.is_some(),
+            // `--set` and files with any name can add to a release, except to that of an object.
+            has_other_options: other_values.exist
+                || configures_operator
+                || release.is_some() && release_place.is_none(),
             templates: rendered.templates,
             gaps: rendered.gaps,
             rendering,
@@ -312,21 +318,6 @@ impl FlinkChart {
     }
 }
 
-/// The configurations in all objects of a chart.
-fn search(rendered: &str) -> (Manifest, OperatorDefaults) {
-    let mut manifest = manifest::find(rendered);
-    manifest.inner.retain(embedded::is_ours);
-    manifest.failures.clear();
-
-    // `helm install --namespace` puts the objects without a namespace into that one.
-    let mut index = ObjectIndex::new(std::iter::empty(), false);
-    index.hide_namespaces();
-    manifest::add_callers(&mut manifest, "", &index);
-    let operator_defaults = manifest::link_related(&mut manifest, "", &index);
-    manifest::add_rendered_pods(&mut manifest, rendered);
-    (manifest, operator_defaults)
-}
-
 /// True if other values can remove the fault by adding a volume, a file, a port or a Service.
 const fn is_about_missing_part(kind: &FaultKind) -> bool {
     match kind {
@@ -358,39 +349,4 @@ fn config_start(inner: &EmbeddedConfig) -> usize {
 fn option_place(entry: &Entry) -> Option<Span> {
     let is_written = entry.origin == Origin::File && entry.key_span != entry.value_span;
     is_written.then_some(entry.key_span)
-}
-
-fn entries(manifest: &Manifest) -> impl Iterator<Item = &Entry> {
-    let configs = manifest.inner.iter().map(|inner| &inner.config);
-    configs.flat_map(|config| &config.entries)
-}
-
-/// The files of a chart with their own secrets, and with what becomes a secret in `rendered`.
-fn report_files(sources: &[ChartFile], rendering: &Rendering, rendered: &Manifest) -> Vec<File> {
-    let mut secrets: Vec<Vec<Entry>> = vec![Vec::new(); sources.len()];
-    let all_entries = entries(rendered).chain(&rendered.secrets);
-    for entry in all_entries.filter(|entry| entry.secret) {
-        let origins = rendering.text.origins(entry.value_span);
-        for (index, value_span) in origins.filter_map(|at| rendering.files.place_in_file(at)) {
-            secrets[index].push(Entry {
-                value_span,
-                ..entry.clone()
-            });
-        }
-    }
-
-    let files = sources
-        .iter()
-        .zip(secrets)
-        .map(|((_, source), mut secrets)| {
-            let own = manifest::find(&source.text);
-            secrets.extend(entries(&own).chain(&own.secrets).cloned());
-            let config = Config {
-                entries: secrets,
-                notes: Vec::new(),
-                load: Load::Ok,
-            };
-            File::new(source, &config)
-        });
-    files.collect()
 }

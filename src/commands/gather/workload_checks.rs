@@ -8,7 +8,7 @@ use super::kustomize;
 use super::listed_file::is_listed;
 use super::old_job::{keep_defaults, old_job_fault};
 use super::project_accounts::ProjectAccounts;
-use super::project_files::{ProjectFiles, skip_for_submodules, with_texts};
+use super::project_files::{ProjectFiles, project_directory, skip_for_submodules, with_texts};
 use super::project_image::base_image;
 use crate::config::dockerfile::is_dockerfile_name;
 use crate::config::dockerfile::{self, BuiltImage};
@@ -21,13 +21,19 @@ use std::cell::LazyCell;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
+/// How yq sets the image of a FlinkDeployment.
+const YQ_IMAGE_TEXTS: [&str; 2] = [".spec.image = ", ".spec.image="];
+
 /// Removes the faults that the project refutes. Without a project, uncertain faults are removed.
 pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest) {
     let bounds = &text.file.bounds;
     // A file for `kubectl patch` is in no kustomization, but people name it so.
     let is_patch = LazyCell::new(|| {
         file_name(&text.name).contains("patch") && !text.name.contains("dispatch")
-            || kustomize::is_patch(text)
+            || text
+                .path
+                .as_deref()
+                .is_some_and(|path| kustomize::is_patch(path, bounds))
             || is_snippet(&String::from_utf8_lossy(text.bytes))
     });
     let project =
@@ -193,25 +199,16 @@ pub(super) fn may_get_other_plugins(manifest: &Path, object: &Object, bounds: &B
     })
 }
 
-/// True if a kustomization of the project can replace the image of a FlinkDeployment.
+/// True if kustomize or yq can replace the image of a FlinkDeployment.
 pub(super) fn may_replace_image(manifest: &Path, bounds: &Bounds) -> bool {
     Project::around(manifest, bounds).is_some_and(|project| {
-        let mut kustomizations = project
-            .files
-            .iter()
-            .filter(|(path, _)| path.file_stem().is_some_and(|name| name == "kustomization"));
-        kustomizations.any(|(_, text)| text.contains("images:") && text.contains("configurations:"))
+        project.files.iter().any(|(path, text)| {
+            kustomize::is_kustomization(path)
+                && text.contains("images:")
+                && text.contains("configurations:")
+                || contains_any(text, &YQ_IMAGE_TEXTS)
+        })
     })
-}
-
-/// The Git repository of a file or directory, or else the directory that is searched.
-pub(super) fn project_directory<'a>(real_path: &'a Path, bounds: &Bounds) -> Option<&'a Path> {
-    let levels = || {
-        let all = real_path.ancestors();
-        all.take_while(|level| bounds.contain_real_path(level))
-    };
-    let repository = levels().find(|level| level.join(".git").exists());
-    repository.or_else(|| levels().last().filter(|_| bounds.is_search()))
 }
 
 /// The files of a project that can create objects or images.
@@ -351,6 +348,7 @@ impl Project {
     fn may_rename_images(&self) -> bool {
         let renames = |line: &str| {
             contains_any(line, &["newName:", "newTag:", "set image "])
+                || contains_any(line, &YQ_IMAGE_TEXTS)
                 || line.contains("image") && has_word(line, "sed")
         };
         *self

@@ -19,6 +19,7 @@ mod parallel;
 mod releases;
 mod rendered;
 mod repeated;
+mod reported_alone;
 mod same_findings;
 mod stats;
 mod total;
@@ -177,6 +178,7 @@ fn check_paths(args: &Validate, style: Style, host: &mut Host<'_>) -> Result<Tot
     };
 
     let mut run = ValidateRun {
+        reported_alone: gather::Cache::new(),
         args,
         style,
         baseline,

@@ -1,6 +1,7 @@
 //! The files and settings of one run of `fctl validate`.
 
 use super::baseline::Baseline;
+use super::reported_alone::ReportedAlone;
 use crate::cli::Validate;
 use crate::cli::shared::FailOn;
 use crate::commands::gather::{self, LoadOptions, LoadedConfig};
@@ -45,6 +46,8 @@ pub(super) struct ValidateRun<'a> {
     pub(super) style: Style,
     pub(super) baseline: Option<Baseline>,
     pub(super) files: &'a [InputFile],
+    /// By the name of the file. Many overlays can use one file.
+    pub(super) reported_alone: gather::Cache<String, ReportedAlone>,
     /// Whether the report may have a table for each configuration.
     pub(super) has_tables: bool,
     /// For each configuration that disagrees with others, by its title, what they say. Empty in the

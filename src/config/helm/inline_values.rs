@@ -1,36 +1,101 @@
 //! Finds the values for a chart inside of other files: those of Argo CD, Flux, kustomize, and of
 //! a chart that depends on it.
 
-use crate::config::yaml::document::{Part, documents};
+use crate::config::Span;
+use crate::config::manifest::contains_any;
+use crate::config::yaml::document::{Document, Part, documents};
 use std::path::Path;
 
 /// At most this many documents of a file, and items of a list, are read.
 const MOST_ITEMS: usize = 100;
 
-/// The values that the objects in a file give to a chart, each as a YAML text.
-pub fn values_in_objects(text: &str, chart_name: &str, directory: &Path) -> Vec<String> {
-    let mut found = Vec::new();
-    for document in documents(text)
-        .take(MOST_ITEMS)
-        .filter_map(|(_, document)| document.ok())
-    {
-        for (chart, settings) in document.root().into_iter().flat_map(installations) {
+/// The fields that have values as a map or as a text.
+const VALUE_FIELDS: [&str; 4] = ["values", "valuesContent", "valuesInline", "valuesObject"];
+
+/// These fields add values from elsewhere, or change the rendered objects.
+const OTHER_FIELDS: [&str; 9] = [
+    "additionalValuesFiles",
+    "fileParameters",
+    "parameters",
+    "postRenderers",
+    "set",
+    "valueFiles",
+    "valuesFile",
+    "valuesFiles",
+    "valuesFrom",
+];
+
+/// What the objects in a file give to a chart.
+#[derive(Debug, Default)]
+pub struct InlineValues {
+    /// All values, each set as a YAML text.
+    pub texts: Vec<String>,
+    /// For each object that has all of its values in one place: that place, which can be empty.
+    pub releases: Vec<Span>,
+}
+
+/// `root` is the top of the repository, where the path of a chart in an object begins.
+pub fn values_in_objects(
+    text: &str,
+    chart_name: &str,
+    directory: &Path,
+    root: &Path,
+) -> InlineValues {
+    let mut found = InlineValues::default();
+    for (place, document) in documents(text).take(MOST_ITEMS) {
+        let Some(object) = document.as_ref().ok().and_then(Document::root) else {
+            continue;
+        };
+        let body = &text[place.start..place.end];
+        let has_all_values = !contains_any(body, &["{{", "${", "helmCharts:", "plugin:"])
+            && !OTHER_FIELDS.iter().any(|key| {
+                body.contains(&format!(" {key}:")) || body.contains(&format!("{{{key}:"))
+            });
+
+        for (chart, settings) in installations(object) {
             let path = chart.trim_start_matches("./");
             let is_this_chart =
                 chart == chart_name || !path.is_empty() && directory.ends_with(path);
             // Aliases could repeat large values.
-            let is_full = found.len() > MOST_ITEMS
-                || found.iter().map(String::len).sum::<usize>() > text.len();
+            let is_full = found.texts.len() > MOST_ITEMS
+                || found.texts.iter().map(String::len).sum::<usize>() > text.len();
             if !is_this_chart || is_full {
                 continue;
             }
 
-            let maps = ["values", "valuesContent", "valuesInline", "valuesObject"].into_iter();
-            found.extend(maps.filter_map(|key| as_own_text(text, settings.get(key)?)));
-            found.extend(items(settings.get("parameters")).filter_map(parameter_text));
+            let maps: Vec<_> = VALUE_FIELDS
+                .iter()
+                .filter_map(|key| settings.get(key))
+                .collect();
+            found
+                .texts
+                .extend(maps.iter().filter_map(|map| as_own_text(text, *map)));
+            found
+                .texts
+                .extend(items(settings.get("parameters")).filter_map(parameter_text));
+
+            // Another chart can have the same name, and other templates.
+            if has_all_values && root.join(path) == directory {
+                found.releases.extend(place_of_only_map(text, &maps));
+            }
         }
     }
     found
+}
+
+/// The part of a file that is a YAML document with these values. `None` if there is no such part.
+fn place_of_only_map(file: &str, maps: &[Part<'_>]) -> Option<Span> {
+    let [map] = maps else {
+        return maps.is_empty().then(Span::default);
+    };
+
+    let Span { start, end } = map.span();
+    let written = file.get(start..end)?;
+    if written.starts_with('|') {
+        return Some(Span::new(start + written.find('\n')?, end));
+    }
+    map.is_map()
+        .then(|| Span::new(file[..start].trim_end_matches(' ').len(), end))
 }
 
 /// The charts that an object installs, each with the map that has its values.
@@ -46,7 +111,7 @@ fn installations(object: Part<'_>) -> Vec<(&str, Part<'_>)> {
     let of_argo = sources.map(|source| {
         (
             source.get("path").or(source.get("chart")),
-            source.get("helm"),
+            source.get("helm").or(Some(source)),
         )
     });
     let of_flux = (

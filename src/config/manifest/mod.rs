@@ -83,6 +83,7 @@ mod option_map;
 mod option_text;
 mod other_form;
 mod other_namespace;
+mod patched_base;
 mod patched_values;
 mod patches;
 mod permissions;
@@ -187,6 +188,7 @@ pub use object::{Object, SessionCluster};
 pub use operator_pods::USER_LIB;
 pub use other_form::OtherForm;
 pub use patched_values::KnownImages;
+pub(crate) use patched_values::{ImageChange, name_and_version};
 pub use patches::Patches;
 pub use permissions::{AccessRules, FOR_HA, FOR_TASK_MANAGERS, Permission, cluster_roles_for_ha};
 pub use placed_text::PlacedText;
@@ -222,3 +224,4 @@ pub use workload_fault::{AddressMistake, PodFault, SecurityFault, WorkloadFault}
 #[cfg(test)]
 mod tests;
 pub use template::contains_any;
+pub(crate) use template::{is_about_flink, template_reason};

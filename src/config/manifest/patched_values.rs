@@ -221,7 +221,7 @@ impl<'a> ObjectImage<'a> {
 
 /// An item of `images` in a kustomization.
 #[derive(Debug)]
-pub(super) struct ImageChange {
+pub(crate) struct ImageChange {
     name: String,
     new_name: Option<String>,
     /// `:TAG`, `@DIGEST`, both, or nothing.
@@ -241,7 +241,11 @@ impl ImageChange {
             });
         }
 
-        let field = |key: &str| short_text(item.get(key)?);
+        Self::of_fields(|key| short_text(item.get(key)?))
+    }
+
+    /// `field` returns the value of a key such as `newTag`.
+    pub(crate) fn of_fields<'a>(field: impl Fn(&str) -> Option<&'a str>) -> Option<Self> {
         let versions = [(':', "newTag"), ('@', "digest")].into_iter();
         Some(Self {
             name: field("name")?.to_owned(),
@@ -252,7 +256,7 @@ impl ImageChange {
         })
     }
 
-    pub(super) fn apply(&self, image: &mut String) {
+    pub(crate) fn apply(&self, image: &mut String) {
         let (name, version) = name_and_version(image);
         if self.name == name || self.name == *image {
             let version = if self.new_version.is_empty() {
@@ -266,7 +270,7 @@ impl ImageChange {
 }
 
 /// `flink` and `:1.20` for `flink:1.20`.
-fn name_and_version(image: &str) -> (&str, &str) {
+pub(crate) fn name_and_version(image: &str) -> (&str, &str) {
     // A colon before the last slash belongs to the port of a registry.
     let start = image.rfind('/').unwrap_or(0);
     let end = image[start..].find([':', '@']);

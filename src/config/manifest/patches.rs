@@ -1,11 +1,6 @@
 //! The objects that the patches of kustomize change. A patch can add what such an object lacks.
 
-use super::container_fault::{FaultKind, ServiceFault};
-use super::object::Object;
 use super::patched_values::{ImageChange, KnownImages, ObjectImage, PatchedValue, short_text};
-use super::process::{Disk, ProcessMount};
-use super::started::StartedProcesses;
-use super::workload::starts_pods;
 use crate::config::source::Span;
 use crate::config::yaml::document::{Document, Part, documents};
 use std::borrow::Cow;
@@ -31,14 +26,14 @@ const MOST_TARGETS: usize = 1_000;
 
 /// The objects that one patch changes.
 #[derive(Debug, Clone)]
-struct PatchTarget {
+pub(super) struct PatchTarget {
     /// `None` stands for any kind, and for any name.
-    kind: Option<String>,
-    name: Option<String>,
+    pub(super) kind: Option<String>,
+    pub(super) name: Option<String>,
     /// True if the patch can change the arguments, variables or volumes of a pod.
-    changes_start: bool,
-    changes_volumes: bool,
-    changes_memory: bool,
+    pub(super) changes_start: bool,
+    pub(super) changes_volumes: bool,
+    pub(super) changes_memory: bool,
 }
 
 impl PatchTarget {
@@ -83,12 +78,12 @@ impl PatchTarget {
     }
 
     /// An overlay between the base and the patch can add a prefix or a suffix to the name.
-    fn has_name(&self, name: &str, is_renamed: bool) -> bool {
+    pub(super) fn has_name(&self, name: &str, is_renamed: bool) -> bool {
         let wanted = self.name.as_deref();
         wanted.is_none_or(|wanted| wanted == name || is_renamed && wanted.contains(name))
     }
 
-    fn has_kind(&self, kind: &str) -> bool {
+    pub(super) fn has_kind(&self, kind: &str) -> bool {
         self.kind.as_deref().is_none_or(|wanted| wanted == kind)
     }
 }
@@ -103,15 +98,15 @@ enum KnownChange {
 /// What one or more kustomizations change in their resources.
 #[derive(Debug, Clone, Default)]
 pub struct Patches {
-    targets: Vec<PatchTarget>,
+    pub(super) targets: Vec<PatchTarget>,
     /// In the order in which kustomize makes them.
     changes: Vec<Arc<KnownChange>>,
     /// True if `configurations` lets `images` change `spec.image`.
     changes_spec_image: bool,
-    sets_namespace: bool,
+    pub(super) sets_namespace: bool,
     /// True if kustomize adds labels, and with them selectors.
-    adds_labels: bool,
-    renames_objects: bool,
+    pub(super) adds_labels: bool,
+    pub(super) renames_objects: bool,
 }
 
 impl Patches {
@@ -282,6 +277,11 @@ impl Patches {
         }
     }
 
+    /// True if the objects keep their names and values.
+    pub const fn is_empty(&self) -> bool {
+        self.targets.is_empty() && self.changes.is_empty() && !self.renames_objects
+    }
+
     /// Adds the patches of the next kustomization.
     pub fn extend(&mut self, other: &Self) {
         self.targets.extend(other.targets.iter().cloned());
@@ -378,110 +378,10 @@ impl Patches {
         }
         images
     }
-
-    /// Forgets what the patches can refute about a configuration in `object`. Returns true if they
-    /// can add options to it. `workloads` are the names of the objects around it that start Flink.
-    pub fn apply(
-        &self,
-        object: &mut Arc<Object>,
-        started: &mut StartedProcesses,
-        workloads: &[String],
-    ) -> bool {
-        let name = object.name.as_ref().map_or("", |name| name.text.as_str());
-        let is_for_object = |target: &PatchTarget| {
-            target.has_kind(&object.kind) && target.has_name(name, self.renames_objects)
-        };
-        let is_for_workload = |target: &PatchTarget| {
-            let mut names = workloads.iter();
-            target.kind.as_deref().is_none_or(starts_pods)
-                && names.any(|name| target.has_name(name, self.renames_objects))
-        };
-        let targets = || self.targets.iter();
-        let relevant: Vec<&PatchTarget> = targets()
-            .filter(|target| {
-                is_for_object(target) || target.changes_start && is_for_workload(target)
-            })
-            .collect();
-
-        let is_patched = !relevant.is_empty();
-        let changes_start = relevant.iter().any(|target| target.changes_start);
-        let changes_options = changes_start || is_patched && !starts_pods(&object.kind);
-        let changes_service = targets().any(|target| target.has_kind("Service"));
-        let changes_workload = targets().any(is_for_workload);
-        started.faults.retain(|fault| match &fault.kind {
-            FaultKind::OtherNamespace { .. }
-            | FaultKind::Service(ServiceFault::OtherNamespace { .. }) => !self.sets_namespace,
-            FaultKind::Service(ServiceFault::NoService { .. }) if self.renames_objects => false,
-            FaultKind::Service(_) => !changes_service && !changes_options,
-            FaultKind::CountedRestarts { .. } | FaultKind::SmallLimit { .. } => !changes_workload,
-            // One configuration has the faults of all objects in its file, so each patch counts.
-            FaultKind::Workload(fault) => {
-                !fault.rests_on_missing() || self.targets.is_empty() && !self.adds_labels
-            }
-            kind => !(changes_options && rests_on_missing(kind)),
-        });
-
-        for target in targets().filter(|target| target.changes_memory && is_for_workload(target)) {
-            forget_memory_limits(target, started);
-        }
-        if changes_start {
-            forget_plugins(started);
-        }
-        if relevant.iter().any(|target| target.changes_volumes) {
-            Arc::make_mut(object).forget_pod_templates();
-            forget_volumes(started);
-        }
-        changes_options
-    }
 }
 
 fn valid_documents(text: &str) -> impl Iterator<Item = Document> {
     documents(text)
         .take(MOST_ITEMS)
         .filter_map(|(_, document)| document.ok())
-}
-
-/// True for a fault that a further option, argument, variable or volume removes.
-const fn rests_on_missing(kind: &FaultKind) -> bool {
-    matches!(
-        kind,
-        FaultKind::NothingRuns { .. }
-            | FaultKind::NoAddress { .. }
-            | FaultKind::UnsharedDirectory { .. }
-            | FaultKind::ClosedProbe { .. }
-            | FaultKind::PodAddressWithoutHa { .. }
-    )
-}
-
-fn forget_memory_limits(target: &PatchTarget, started: &mut StartedProcesses) {
-    let name = target.name.as_deref().unwrap_or("").replace('-', "");
-    for process in &mut started.processes {
-        let other_role = if process.is_job_manager() {
-            "taskmanager"
-        } else {
-            "jobmanager"
-        };
-        if !name.contains(other_role) {
-            Arc::make_mut(process).memory_limit = None;
-        }
-    }
-}
-
-fn forget_plugins(started: &mut StartedProcesses) {
-    started.plugins = None;
-    started.enabled_plugins = None;
-    for process in &mut started.processes {
-        Arc::make_mut(process).plugins = None;
-    }
-}
-
-/// Afterwards, each path without a volume counts as shared.
-fn forget_volumes(started: &mut StartedProcesses) {
-    for process in &mut started.processes {
-        Arc::make_mut(process).mounts.push(ProcessMount {
-            claim: None,
-            path: "/".to_owned(),
-            disk: Disk::Shared,
-        });
-    }
 }

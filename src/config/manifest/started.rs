@@ -18,6 +18,8 @@ pub struct StartedProcesses {
     pub processes: Vec<Arc<FlinkProcess>>,
     /// The places of the values that each overlay of kustomize replaces. No process gets them.
     pub replaced_values: Vec<Span>,
+    /// True if an overlay changes objects. A rule can find more when that overlay is built.
+    pub has_overlay: bool,
     /// How many TaskManagers the whole manifest starts, with any configuration.
     pub(super) task_managers_in_file: u64,
     /// True if a service of a compose file gets the configuration, whatever it starts.

@@ -15,7 +15,7 @@ const HELM_WORDS: [&str; 8] = [
 
 /// Why a template is not checked, and how to check what is made from it. `None` for a text that is no
 /// template.
-pub(super) fn template_reason(text: &str) -> Option<&'static str> {
+pub(crate) fn template_reason(text: &str) -> Option<&'static str> {
     if text.contains("<%") {
         return Some(
             "an ERB template, for example of Puppet or Chef; to check what it becomes: erb -T - FILE | fctl validate -",
@@ -64,7 +64,7 @@ pub fn contains_any(text: &str, words: &[&str]) -> bool {
 }
 
 /// True if the text is probably about Flink. Many other programs have a `config.yaml`, too.
-pub(super) fn is_about_flink(text: &str) -> bool {
+pub(crate) fn is_about_flink(text: &str) -> bool {
     let words = ["flink", "Flink", "FLINK", "jobmanager", "taskmanager"];
     contains_any(text, &words)
 }

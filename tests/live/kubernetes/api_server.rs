@@ -357,7 +357,7 @@ fn server_key() -> PathBuf {
 }
 
 /// A program that `tests/run` fetched, or else the one on the `PATH`.
-fn program(name: &str) -> Command {
+pub(super) fn program(name: &str) -> Command {
     let fetched = jars::cache().join("kubernetes/bin").join(name);
     Command::new(if fetched.exists() {
         fetched

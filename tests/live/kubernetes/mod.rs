@@ -7,6 +7,7 @@ mod api_server;
 mod cluster;
 mod damage;
 mod gateway;
+mod kustomize;
 mod layouts;
 mod many_jobs;
 mod next_leader;

@@ -59,6 +59,18 @@ pub struct RenderedTemplate {
 }
 
 impl ChartFiles<'_> {
+    /// Uses only a part of the release's file as its values.
+    pub fn with_release_at(mut self, place: Option<Span>) -> Self {
+        let release = self
+            .files
+            .iter_mut()
+            .find(|(path, _)| *path == RELEASE_VALUES);
+        if let (Some((_, file)), Some(place)) = (release, place) {
+            *file = Span::new(file.start + place.start, file.start + place.end);
+        }
+        self
+    }
+
     /// `None` if a template that can be about Flink cannot be rendered.
     pub fn render(&self) -> Option<RenderedChart> {
         let mut chart = ParsedChart::new(self)?;

@@ -321,27 +321,14 @@ impl ValuesReader<'_> {
 
     /// The text of a scalar, with the place of each line.
     fn traced_lines(&self, text: &str, place: Span) -> TracedText {
-        let mut traced = TracedText::default();
-        let mut rest = self.text.get(place.start..place.end).unwrap_or("");
-        for line in text.split_inclusive('\n') {
-            let content = line.trim_end_matches('\n');
-            let Some((_, after)) = rest.split_once(content) else {
-                // Escapes or folded lines. Searching on would take quadratic time.
-                rest = "";
-                traced.push(line, self.origin(place));
-                continue;
-            };
-
-            rest = after;
-            let end = place.end - after.len();
-            let line_place = Span::new(end - content.len(), end);
-            match self.rendered {
-                Some(rendered) => traced.push_part(rendered, line_place, None),
-                None => traced.push(content, Some(line_place)),
-            }
-            traced.push(&line[content.len()..], None);
-        }
-        traced
+        let written = match self.rendered {
+            Some(rendered) => rendered.part(place),
+            None => TracedText::new(
+                self.text.get(place.start..place.end).unwrap_or(""),
+                Some(place),
+            ),
+        };
+        TracedText::of_scalar(text, &written)
     }
 }
 
