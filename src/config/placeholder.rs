@@ -1,7 +1,8 @@
 //! Recognises the placeholders that a shell, a template engine, sed or a pipeline replaces.
 
 /// The texts that begin and end an expression.
-const BRACKETS: [(&str, &str); 5] = [
+const BRACKETS: [(&str, &str); 6] = [
+    ("%{", "}"),
     ("{{", "}}"),
     ("{%", "%}"),
     ("<%", "%>"),
@@ -9,7 +10,8 @@ const BRACKETS: [(&str, &str); 5] = [
     ("${", "}"),
 ];
 
-/// True if a value has `${X}`, `{{ x }}`, `{% x %}`, `<%= x %>` or a token, or if it is just `%x%`.
+/// True if a value has `${X}`, Hiera's `%{x}`, `{{ x }}`, `{% x %}`, `<%= x %>` or a token, or if
+/// it is just `%x%`.
 pub fn has_placeholder(value: &str) -> bool {
     if has_template_token(value) {
         return true;
@@ -18,7 +20,10 @@ pub fn has_placeholder(value: &str) -> bool {
         return false;
     }
 
-    let has_variable = value.find("${").is_some_and(|at| value[at..].contains('}'));
+    let has_variable = ["${", "%{"]
+        .iter()
+        .filter_map(|start| value.find(start))
+        .any(|at| value[at..].contains('}'));
     let has_expression = ["{{", "{%", "<%"].iter().any(|mark| value.contains(mark));
     has_variable || has_expression || has_windows_variable(value) || is_in_percent_signs(value)
 }

@@ -129,7 +129,7 @@ fn gives_text_to_connector(line: &str) -> bool {
 fn reads_setting(line: &str) -> bool {
     let parts: Vec<&str> = line.split(['"', '\'']).take(3).collect();
     let has_name = matches!(parts[..], [call, name, comma]
-        if call.ends_with('(') && comma.trim() == "," && !contains_any(name, &[":", "bootstrap.servers"]));
+        if call.ends_with('(') && [",", ", default="].contains(&comma.trim()) && !contains_any(name, &[":", "bootstrap.servers"]));
     has_name || line.contains(".get")
 }
 

@@ -126,10 +126,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         .iter()
         .any(|(span, _)| subject.source.slice(*span).contains("${"));
     // A file with many of them is a template, unless a container gets it as it is.
-    let has_template_name = subject.target.object.is_some()
+    let has_template_name = (subject.target.object.is_some()
+        || subject.target.started.processes.is_empty())
         && contains_any(
-            file_name(&subject.source.name),
-            &["template.", ".tmpl", ".tpl"],
+            file_name(subject.source.file_of(Some(*span))),
+            &["template.", ".template", ".tftpl", ".tmpl", ".tpl"],
         );
     let is_template = has_template_name
         || places.len() >= MANY_PLACEHOLDERS && subject.target.started.processes.is_empty();

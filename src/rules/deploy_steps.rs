@@ -1,5 +1,6 @@
 //! The scripts and other files of a repository that complete a configuration when it is deployed.
 
+use super::ha007_local_storage_dir::local_paths;
 use super::subject::Subject;
 use crate::config::manifest::{contains_any, file_name, path_of_file_uri};
 use crate::report::Diagnostic;
@@ -11,8 +12,11 @@ const HELM_SETTERS: [&str; 2] = ["--set", "helm_release"];
 /// Ansible's modules that add lines to a file.
 const LINE_MODULES: [&str; 2] = ["blockinfile", "lineinfile"];
 
+/// The types of file systems that several hosts can mount.
+const NETWORK_TYPES: [&str; 7] = ["ceph", "cifs", "efs", "glusterfs", "lustre", "nfs", "nfs4"];
+
 /// What can stand before the name of a placeholder.
-const MARKS: [char; 9] = ['"', '#', '$', '%', '\'', '<', '@', '_', '{'];
+const MARKS: [char; 10] = ['"', '#', '$', '%', '\'', '<', '@', '^', '_', '{'];
 
 /// A step that would remove a finding.
 pub(super) enum DeployStep {
@@ -28,6 +32,10 @@ pub(super) enum DeployStep {
     AddedOption { key: String, file: String },
     /// An override file of Compose mounts a volume at or above this path.
     Volume(String),
+    /// The hosts mount a network file system at or above each of these paths.
+    NetworkMounts(Vec<String>),
+    /// sed writes another value for this option into this file.
+    EditedOption { key: String, file: String },
 }
 
 /// A file that can have such a step.
@@ -41,7 +49,9 @@ pub(super) struct DeployFile {
 impl DeployFile {
     pub(super) fn new(name: &str, text: &str) -> Option<Self> {
         let words: [&[&str]; 3] = [&HELM_SETTERS, &LINE_MODULES, &["-D", "envsubst", "sed "]];
-        let has_step = is_override(name) || words.iter().any(|words| contains_any(text, words));
+        let has_step = is_override(name)
+            || network_mounts(name, text).next().is_some()
+            || words.iter().any(|words| contains_any(text, words));
         has_step.then(|| Self {
             name: name.to_owned(),
             text: text.replace('\\', ""),
@@ -74,8 +84,8 @@ impl DeployFile {
 
 impl DeployStep {
     pub(super) fn needed_by(subject: &Subject<'_>, finding: &Diagnostic) -> Option<Self> {
-        let file = || file_name(&subject.source.name).to_owned();
-        let started = &subject.target.started;
+        let file = || file_name(subject.source.file_of(finding.site.span())).to_owned();
+        let is_on_hosts = !subject.is_embedded && !subject.target.started.is_given_to_container;
         if let Some((name, is_variable)) = placeholder_name(subject, finding) {
             return Some(Self::Replacement {
                 name,
@@ -89,13 +99,20 @@ impl DeployStep {
             finding.rests_on_missing && ["CP005", "HA003", "HA004"].contains(&finding.rule);
         if is_missing && subject.source.is_rendered() {
             key().map(Self::HelmValue)
-        } else if is_missing && !subject.is_embedded && !started.is_given_to_container {
+        } else if is_missing && is_on_hosts {
             Some(Self::AddedOption {
                 key: key()?,
                 file: file(),
             })
         } else if finding.rule == "HA007" && file().contains("compose.y") {
             path_of_file_uri(subject.config.get(&key()?)?.text().trim()).map(Self::Volume)
+        } else if finding.rule == "HA007" && is_on_hosts {
+            Some(Self::NetworkMounts(local_paths(subject)))
+        } else if finding.rule == "MA001" && is_on_hosts {
+            Some(Self::EditedOption {
+                key: key()?,
+                file: file(),
+            })
         } else {
             None
         }
@@ -110,7 +127,7 @@ impl DeployStep {
                 file,
                 is_variable,
             } => (
-                contains_any(text, &[file, "*.yaml", "*.yml"])
+                contains_any(text, &[file, "*.yaml", "*.yml", "conf/*"])
                     && (*is_variable && text.contains("envsubst") || other.replaces_with_sed(name)),
                 "replace this placeholder",
             ),
@@ -127,6 +144,17 @@ impl DeployStep {
                         && text.contains(file),
                 "set this option",
             ),
+            Self::NetworkMounts(paths) => (
+                paths.iter().all(|path| {
+                    network_mounts(&other.name, text)
+                        .any(|mount| Path::new(path).starts_with(mount))
+                }),
+                "mount a network file system there",
+            ),
+            Self::EditedOption { key, file } => (
+                text.contains(file) && other.replaces_with_sed(key),
+                "replace this value",
+            ),
             Self::Volume(path) => (
                 is_override(&other.name) && other.mounts(path),
                 "mount a volume there",
@@ -134,6 +162,26 @@ impl DeployStep {
         };
         has_step.then(|| format!("{} seems to {action}", other.name))
     }
+}
+
+/// The mount points of network file systems in an `fstab`, a mount unit, a script or the tasks of
+/// Ansible.
+fn network_mounts<'a>(name: &str, text: &'a str) -> impl Iterator<Item = &'a str> {
+    let words = |entry: &'a str| entry.split([' ', '\t', '\n', '\r', '=', ',', '}', '"', '\'']);
+    let separator = if text.contains("[Mount]") {
+        "[Mount]"
+    } else if text.contains("fstype") {
+        "- "
+    } else {
+        "\n"
+    };
+
+    let is_table = name.contains("fstab") || text.contains("[Mount]");
+    text.split(separator)
+        .filter(move |entry| is_table || contains_any(entry, &["fstab", "fstype", "mount "]))
+        .filter(move |entry| words(entry).any(|word| NETWORK_TYPES.contains(&word)))
+        .flat_map(words)
+        .filter(|word| word.len() > 1 && word.starts_with('/'))
 }
 
 fn is_override(name: &str) -> bool {

@@ -3,7 +3,7 @@
 use super::keys::{STOP_JOBS_FIRST, shared_directory, storage_hint_text};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
-use crate::config::manifest::Disk;
+use crate::config::manifest::{Disk, path_of_file_uri};
 use crate::config::placeholder::has_placeholder;
 use crate::flink::options;
 use crate::flink::path::Path;
@@ -31,7 +31,8 @@ Without high availability, only the checkpoints count, and only in a FlinkDeploy
 volume there, or if `workers` lists several hosts. The rule is silent with `--deployment local` and with `--assume-shared` (NFS).
 
 The finding is an info if nothing seems to write there: the interval of checkpoints is commented out in the manifest, no
-job of the repository turns checkpoints on, or nothing around a compose file names savepoints.
+job of the repository turns checkpoints on, or nothing around a compose file names savepoints. It is an info, too,
+if an `fstab`, a mount unit, a script or Ansible in the repository mounts a network file system for all of these directories.
 
 ## Why it matters
 The pointers in ZooKeeper name files that exist on one host only. After a failover, the new leader does not find them
@@ -96,6 +97,17 @@ impl LocalReason {
             }
         }
     }
+}
+
+/// The paths of all directories that one finding is about.
+pub(super) fn local_paths(subject: &Subject<'_>) -> Vec<String> {
+    let directories = local_directories(subject, subject.settings.ha.mode.value.is_active());
+    let values = directories
+        .iter()
+        .map(|(entry, ..)| entry.text().trim().to_owned());
+    values
+        .map(|value| path_of_file_uri(&value).unwrap_or(value))
+        .collect()
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {

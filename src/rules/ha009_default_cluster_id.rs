@@ -15,7 +15,8 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 On a standalone cluster with ZooKeeper HA, `high-availability.cluster-id` must be set, and not to `/default`. The rule
-is silent on YARN (the application id is used), on Kubernetes, and if the deployment is not known.
+is silent on YARN (the application id is used), on Kubernetes, and if the deployment is not known. It is an info if
+`masters` names only `localhost`, and the scripts of the repository start Flink on YARN.
 
 ## Why it matters
 If two clusters use the same ZooKeeper servers, root path and cluster-id, they elect one leader together, restore each

@@ -79,7 +79,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     } else {
         "each change of `spec` starts the job without its state, although it makes checkpoints"
     };
-    let help = if is_on {
+    let help = if autoscaler.is_some() && !has_ha {
+        "write `upgradeMode: last-state`, and turn on checkpoints and high availability, unless the job needs no state"
+    } else if is_on {
         "write `upgradeMode: last-state`, unless the job needs no state"
     } else {
         "write `upgradeMode: last-state` and let the job take checkpoints, unless it needs no state"

@@ -120,6 +120,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let help = match key {
             HOST | "rest.address" => "remove it: each process then finds its own address",
             RPC_ADDRESS => "set it to the host of the JobManager",
+            "rest.bind-address" => {
+                "write `0.0.0.0`, unless a proxy on this host serves the clients: the REST API asks for no password"
+            }
             _ => "write `0.0.0.0`",
         };
         let host = loopback_entry(subject, HOST).filter(|_| key == BIND_HOST);

@@ -12,7 +12,8 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 Whether `masters` beside the file names at least two different hosts, if high availability uses ZooKeeper. Not reported
-without that file, and not on YARN and Kubernetes, which start the next JobManager themselves.
+without that file, and not on YARN and Kubernetes, which start the next JobManager themselves. It is an info if
+`masters` names only `localhost`, and the repository starts Flink with YARN or systemd instead of `start-cluster.sh`.
 
 ## Why it matters
 `start-cluster.sh` starts the JobManagers that `masters` names. If there is only one and its host fails, all jobs stop

@@ -22,6 +22,10 @@ enum Mitigation {
     ZooKeeperInCompose(String),
     /// The host of the JobManager.
     JobManagerInCompose(String),
+    /// People commit the `masters` that comes with Flink, also if nothing reads it.
+    UnusedMasters {
+        needs_yarn: bool,
+    },
     DockerDesktop,
     ClusterInJob,
     ClusterRole,
@@ -42,8 +46,14 @@ pub fn soften_by_repository(
 ) {
     let repository = LazyCell::new(read);
     for finding in findings.iter_mut().filter(|f| f.severity != Severity::Info) {
-        let reason = Mitigation::needed_by(subject, finding)
-            .and_then(|mitigation| mitigation.reason(Option::as_ref(&repository)?));
+        let mitigations = [
+            Mitigation::needed_by(subject, finding),
+            Mitigation::unused_masters(subject, finding.rule),
+        ];
+        let reason = mitigations
+            .iter()
+            .flatten()
+            .find_map(|mitigation| mitigation.reason(Option::as_ref(&repository)?));
         let of_step = || {
             let step = DeployStep::needed_by(subject, finding)?;
             let mut files = Option::as_ref(&repository)?.deploy_files.iter();
@@ -96,6 +106,13 @@ impl Mitigation {
         }
     }
 
+    fn unused_masters(subject: &Subject<'_>, rule: &str) -> Option<Self> {
+        let applies = ["HA009", "MA002"].contains(&rule) && subject.master_hosts() == ["localhost"];
+        applies.then_some(Self::UnusedMasters {
+            needs_yarn: rule == "HA009",
+        })
+    }
+
     /// The end of a sentence. `None` if the repository does not show it.
     fn reason(&self, repository: &RepositoryUse) -> Option<String> {
         let lacks = |sign| !repository.has(sign);
@@ -116,6 +133,7 @@ impl Mitigation {
                 repository.has_service(host) && lacks(Sign::StartCluster),
                 "a compose file starts this JobManager, and nothing calls start-cluster.sh",
             ),
+            Self::UnusedMasters { needs_yarn } => other_starter(repository, *needs_yarn),
             Self::DockerDesktop => (
                 repository.has(Sign::DockerDesktop) && lacks(Sign::Linux),
                 "the repository is for Docker Desktop, which lets each user write",
@@ -155,6 +173,22 @@ impl Mitigation {
         };
         is_shown.then(|| reason.to_owned())
     }
+}
+
+/// Whether something else than `start-cluster.sh` starts Flink, and the words for it.
+fn other_starter(repository: &RepositoryUse, needs_yarn: bool) -> (bool, &'static str) {
+    let (is_shown, reason) = if repository.has(Sign::SystemdUnit) {
+        (
+            !needs_yarn,
+            "systemd starts the JobManagers, and nothing calls start-cluster.sh",
+        )
+    } else {
+        (
+            repository.has(Sign::Yarn),
+            "a script starts Flink on YARN, where this advice does not apply",
+        )
+    };
+    (is_shown && !repository.has(Sign::StartCluster), reason)
 }
 
 /// The name of the directory of a plain file, if nothing shows that a cluster starts with it.

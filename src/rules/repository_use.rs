@@ -23,6 +23,14 @@ const INSTALLING_WORDS: [&str; 8] = [
 /// Behind these words, a small number can also be a version of Flink, or the oldest one that works.
 const KUBERNETES_WORDS: [&str; 3] = ["k8s", "kubectl", "kubernetes"];
 
+/// How a command starts Flink on YARN.
+const YARN_TEXTS: [&str; 4] = [
+    "--target yarn-",
+    "-m yarn-cluster",
+    "-t yarn-",
+    "yarn-session.sh -",
+];
+
 /// How a job chooses the cluster on which it runs.
 const CLUSTER_TEXTS: [&str; 5] = [
     "createremoteenvironment",
@@ -109,6 +117,10 @@ pub(super) enum Sign {
     S3,
     /// Something names `start-cluster.sh`.
     StartCluster,
+    /// A unit of systemd starts a JobManager.
+    SystemdUnit,
+    /// A script starts Flink on YARN.
+    Yarn,
     /// A page names Docker for macOS or Windows.
     DockerDesktop,
     /// A page names Linux.
@@ -149,6 +161,13 @@ impl RepositoryUse {
         if is_page {
             self.signs.extend(signs_of_page(&text));
         } else {
+            self.signs.extend(present([
+                (Sign::Yarn, contains_any(&text, &YARN_TEXTS)),
+                (
+                    Sign::SystemdUnit,
+                    extension == "service" && text.contains("jobmanager.sh"),
+                ),
+            ]));
             self.deploy_files
                 .extend(DeployFile::new(file_name, &uncommented));
         }

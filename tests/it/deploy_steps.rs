@@ -66,3 +66,157 @@ fn an_override_file_can_mount_the_checkpoints() {
         assert_eq!(found.contains("HA007"), is_reported, "{found}");
     }
 }
+
+const HA: &str = "high-availability: zookeeper
+high-availability.zookeeper.quorum: zk1:2181,zk2:2181,zk3:2181
+high-availability.storageDir: file:///data/flink/ha
+state.checkpoints.dir: file:///data/flink/checkpoints
+";
+
+fn on_hosts(options: &str, masters: &str, other: (&str, &str)) -> String {
+    findings(&[
+        ("conf/flink-conf.yaml", options),
+        ("conf/masters", masters),
+        ("conf/workers", "localhost"),
+        other,
+    ])
+}
+
+#[test]
+fn the_repository_can_show_a_network_file_system() {
+    let cases = [
+        ("fstab", "nas:/flink /data/flink nfs4 hard 0 0", false),
+        ("data.mount", "[Mount]\nWhere=/data\nType=nfs", false),
+        ("setup.sh", "mount -t efs fs-1:/ /data", false),
+        (
+            "tasks.yml",
+            "- mount:\n    path: /data\n    fstype: nfs",
+            false,
+        ),
+        (
+            "fstab",
+            "/dev/sdb /data xfs defaults 0 0\nnas:/data /home nfs hard 0 0",
+            true,
+        ),
+        ("fstab", "nas:/flink /data/flink/ha nfs4 hard 0 0", true),
+    ];
+    for (name, text, is_reported) in cases {
+        let found = on_hosts(HA, "jm1:8081\njm2:8081", (name, text));
+        assert_eq!(found.contains("HA007"), is_reported, "{text}: {found}");
+    }
+}
+
+#[test]
+fn the_default_masters_file_can_be_unused() {
+    let cases = [
+        ("run.sh", "flink run -t yarn-per-job a.jar", [false, false]),
+        (
+            "flink.service",
+            "ExecStart=bin/jobmanager.sh start-foreground",
+            [false, true],
+        ),
+        (
+            "run.sh",
+            "bin/start-cluster.sh\nflink run -t yarn-per-job a.jar",
+            [true, true],
+        ),
+    ];
+    for (name, text, expected) in cases {
+        let found = on_hosts(HA, "localhost:8081", (name, text));
+        assert_eq!(
+            ["MA002", "HA009"].map(|rule| found.contains(rule)),
+            expected,
+            "{text}: {found}"
+        );
+    }
+}
+
+#[test]
+fn a_script_can_edit_the_file_for_each_host() {
+    let cases = [
+        (
+            "MA001",
+            "jobmanager.bind-host: localhost",
+            "sed -i 's/^jobmanager.bind-host:.*//' flink-conf.yaml",
+        ),
+        (
+            "CF012",
+            "rest.address: ${HOST}",
+            "for f in conf/*; do envsubst < $f > /opt/$f; done",
+        ),
+    ];
+    for (rule, option, script) in cases {
+        let reported = ["", script]
+            .map(|text| on_hosts(option, "jm1:8081\njm2:8081", ("deploy.sh", text)).contains(rule));
+        assert_eq!(reported, [true, false], "{script}");
+    }
+}
+
+#[test]
+fn templates_of_hiera_and_ansible_are_no_mistakes() {
+    let found = findings(&[
+        (
+            "flink-conf.yaml",
+            "taskmanager.numberOfTaskSlots: %{facts.processors.count}\n",
+        ),
+        (
+            "templates/config.yaml",
+            "jobmanager:\n  rpc:\n    address: {{ groups['jm'][0] }}\ntaskmanager:\n  numberOfTaskSlots: 2\n",
+        ),
+    ]);
+    assert_eq!(found, "");
+}
+
+#[test]
+fn yq_can_replace_the_image() {
+    let manifest = deployment("state.checkpoints.dir: s3://wren/a", "image: flink:1.18.1");
+    let scripts = ["", "run: yq '.spec.image = env(IMAGE)' wren.yaml"];
+    let reported = scripts
+        .map(|script| findings(&[("wren.yaml", &manifest), ("ci.yml", script)]).contains("XF004"));
+    assert_eq!(reported, [true, false]);
+}
+
+#[test]
+fn a_library_can_replace_the_default_address_of_kafka() {
+    let services = "services:
+  jobmanager: &node
+    build: .
+    command: jobmanager
+    volumes: ['./jobs:/jobs']
+    environment:
+      FLINK_PROPERTIES: 'jobmanager.rpc.address: jobmanager'
+      KAFKA_BROKERS: kafka:29092
+  taskmanager: {<<: *node, command: taskmanager}
+  kafka:
+    image: apache/kafka:3.9.0
+    environment:
+      KAFKA_ADVERTISED_LISTENERS: IN://kafka:29092,HOST://localhost:9092
+";
+    let cases = [
+        ("brokers = 'localhost:9092'", true),
+        (
+            "class Settings(BaseSettings):\n    kafka_brokers: str = 'localhost:9092'",
+            false,
+        ),
+        (
+            "brokers = config('KAFKA_BROKERS', default='localhost:9092')",
+            false,
+        ),
+    ];
+
+    for (setting, is_reported) in cases {
+        let job = format!(
+            "from pyflink.datastream import StreamExecutionEnvironment\n{setting}\nKafkaSource.builder()\nenv.execute()\n"
+        );
+        let found = findings(&[
+            ("compose.yaml", services),
+            ("Dockerfile", "FROM flink:1.20.1"),
+            ("jobs/job.py", &job),
+            (
+                "run.sh",
+                "docker compose exec jobmanager flink run -py /jobs/job.py",
+            ),
+        ]);
+        assert_eq!(found.contains("MA028"), is_reported, "{setting}: {found}");
+    }
+}

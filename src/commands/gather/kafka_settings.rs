@@ -105,9 +105,9 @@ impl KafkaSettings {
             !sets_other_variable(line, &variables)
                 && mentioned_addresses(line).any(|address| callers.failing_call(address).is_none())
         };
-        let settings = own
-            .iter()
-            .chain(others.iter().filter(|file| file.is_for_flink));
+        let settings = own.iter().chain(others.iter().filter(|file| {
+            file.is_for_flink || code.contains(file_name(&file.path.to_string_lossy()))
+        }));
         let may_be_replaced = settings.flat_map(|file| &file.lines).any(can_work);
         (!may_be_replaced).then_some(failing)
     }
@@ -159,7 +159,7 @@ impl SettingFile {
 
         (!lines.is_empty()).then(|| Self {
             is_for_flink: contains_any(&name, &["conf", "env", ".properties"])
-                || contains_any(text, &["flink", "Flink", "'connector'"]),
+                || contains_any(text, &["flink", "Flink", "FLINK", "'connector'"]),
             is_job: is_stream_job(text) && !is_script(&path) && !is_yaml(&path),
             code: without_comments(&without_block_comments(text)),
             path,

@@ -5,22 +5,25 @@ use super::cache::Cache;
 use super::containers::read_text;
 use super::files_around::{is_script, is_yaml};
 use super::project_files::{ProjectFiles, root_above};
-use crate::rules::RepositoryUse;
+use crate::rules::repository_use::RepositoryUse;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The files that count besides scripts, pages and YAML.
-const EXTENSIONS: [&str; 12] = [
+const EXTENSIONS: [&str; 15] = [
     "bat",
     "conf",
     "env",
+    "fstab",
     "go",
     "ipynb",
     "java",
     "kt",
+    "mount",
     "properties",
     "py",
     "scala",
+    "service",
     "sql",
     "tf",
 ];
