@@ -2,6 +2,7 @@
 
 use crate::given_files::{problems, repository, validate};
 use crate::plain_pods::findings;
+use crate::support::fctl;
 
 const TEMPLATE: &str = "apiVersion: flink.apache.org/v1beta1
 kind: FlinkDeployment
@@ -180,4 +181,29 @@ fn one_object_can_lack_an_option_that_another_one_sets() {
     );
     assert_eq!(found.matches("HA003").count(), 1, "{found}");
     assert!(found.contains("HA003: with b.yaml"), "{found}");
+}
+
+#[test]
+fn a_password_that_no_template_uses_is_masked() {
+    let values = "env:\n- name: DB_PASSWORD\n  value: Zq8vLk2Xw9\nflinkVersion: '1.20'";
+    let object = application(&format!("valuesObject:\n{values}").replace('\n', "\n        "));
+
+    for file in [
+        ("apps/a.yaml", object.as_str()),
+        ("charts/wren/values-prod.yaml", values),
+    ] {
+        let directory = repository(&[
+            ("charts/wren/Chart.yaml", "name: wren"),
+            ("charts/wren/values.yaml", &format!("{DEFAULTS}env: []")),
+            ("charts/wren/templates/flink.yaml", TEMPLATE),
+            file,
+        ]);
+        let path = directory.path().to_str().expect("UTF-8");
+
+        let report = fctl(["validate", "--recursive", path]).run().stdout;
+        assert!(
+            report.contains("flinkVersion: '1.20'") && !report.contains("Zq8v"),
+            "{report}"
+        );
+    }
 }

@@ -47,6 +47,10 @@ pub(super) fn report_files(
     let files = sources.iter().zip(secrets).map(|(source, mut secrets)| {
         let own = manifest::find(&source.text);
         secrets.extend(entries(&own).chain(&own.secrets).cloned());
+        if own.is_empty() {
+            secrets.extend(manifest::find_secrets(&source.text));
+        }
+
         let config = Config {
             entries: secrets,
             notes: Vec::new(),

@@ -223,5 +223,6 @@ pub use workload_fault::{AddressMistake, PodFault, SecurityFault, WorkloadFault}
 
 #[cfg(test)]
 mod tests;
+pub(crate) use search::find_secrets;
 pub use template::contains_any;
 pub(crate) use template::{is_about_flink, template_reason};

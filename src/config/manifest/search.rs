@@ -53,6 +53,11 @@ pub fn find(text: &str) -> Manifest {
     find_with_images(text, &KnownImages::default())
 }
 
+/// The secrets in a file that [`find`] skips, because no word in it is about Flink.
+pub(crate) fn find_secrets(text: &str) -> Vec<crate::config::Entry> {
+    search_documents(text, &KnownImages::default()).secrets
+}
+
 /// As [`find`], for a file whose images another file builds or replaces.
 pub fn find_with_images(text: &str, known_images: &KnownImages) -> Manifest {
     let mut manifest = Manifest::default();
