@@ -1,8 +1,7 @@
 //! Recognises the placeholders that a shell, a template engine, sed or a pipeline replaces.
 
 /// The texts that begin and end an expression.
-const BRACKETS: [(&str, &str); 6] = [
-    ("%{", "}"),
+const BRACKETS: [(&str, &str); 5] = [
     ("{{", "}}"),
     ("{%", "%}"),
     ("<%", "%>"),
@@ -60,6 +59,13 @@ pub fn replace_certain_placeholders(value: &str, replacement: &str) -> String {
     const MOST_AT_SIGNS: usize = 5;
 
     let mut text = value.to_owned();
+    let is_one_expression = value
+        .trim_matches(['"', '\''])
+        .strip_prefix("%{")
+        .is_some_and(|rest| rest.ends_with('}'));
+    if is_one_expression || value.split("%{").skip(1).all(is_hiera_or_terraform) {
+        text = replace_expressions(&text, "%{", "}", replacement);
+    }
     for (start, end) in BRACKETS {
         text = replace_expressions(&text, start, end, replacement);
     }
@@ -77,6 +83,22 @@ pub fn replace_certain_placeholders(value: &str, replacement: &str) -> String {
         }
     });
     words.collect()
+}
+
+/// True if the text behind a `%{` has a name, a call such as `lookup('x')`, or a directive.
+fn is_hiera_or_terraform(text: &str) -> bool {
+    let name = text
+        .trim_start_matches(['~', ' '])
+        .split(['}', '(', ' '])
+        .next()
+        .unwrap_or("");
+    let has_only = |is_letter: fn(&char) -> bool| {
+        name.chars()
+            .all(|c| is_letter(&c) || c.is_ascii_digit() || ".:_".contains(c))
+    };
+    name == "if"
+        || name.len() > 2
+            && (has_only(char::is_ascii_lowercase) || has_only(char::is_ascii_uppercase))
 }
 
 /// True for words such as `$NAME`, `$(command`, `<name>` and `@NAME@`.

@@ -28,7 +28,7 @@ pub(super) enum DeployStep {
     },
     /// Helm gets this option as a value.
     HelmValue(String),
-    /// Flink gets the option with `-D`, or Ansible adds it to the file.
+    /// Flink gets the option with `-D`, or Ansible or a script adds it to the file.
     AddedOption { key: String, file: String },
     /// An override file of Compose mounts a volume at or above this path.
     Volume(String),
@@ -48,7 +48,11 @@ pub(super) struct DeployFile {
 
 impl DeployFile {
     pub(super) fn new(name: &str, text: &str) -> Option<Self> {
-        let words: [&[&str]; 3] = [&HELM_SETTERS, &LINE_MODULES, &["-D", "envsubst", "sed "]];
+        let words: [&[&str]; 3] = [
+            &HELM_SETTERS,
+            &LINE_MODULES,
+            &["-D", ">>", "envsubst", "sed "],
+        ];
         let has_step = is_override(name)
             || network_mounts(name, text).next().is_some()
             || words.iter().any(|words| contains_any(text, words));
@@ -70,6 +74,15 @@ impl DeployFile {
                     .iter()
                     .any(|command| start.ends_with(command))
             })
+    }
+
+    fn appends_to(&self, file: &str) -> bool {
+        let mut targets = self
+            .text
+            .split(">>")
+            .skip(1)
+            .filter_map(|rest| rest.split_whitespace().next());
+        targets.any(|target| file_name(target.trim_matches(['"', '\''])) == file)
     }
 
     fn mounts(&self, path: &str) -> bool {
@@ -141,7 +154,8 @@ impl DeployStep {
                     && text.contains("FLINK_CONF_DIR")
                     || contains_any(text, &LINE_MODULES)
                         && text.contains(key)
-                        && text.contains(file),
+                        && text.contains(file)
+                    || other.appends_to(file) && text.contains(&format!("{key}: ")),
                 "set this option",
             ),
             Self::NetworkMounts(paths) => (

@@ -220,3 +220,67 @@ fn a_library_can_replace_the_default_address_of_kafka() {
         assert_eq!(found.contains("MA028"), is_reported, "{setting}: {found}");
     }
 }
+
+#[test]
+fn a_script_can_append_a_missing_option() {
+    let cases = [
+        (
+            "echo \"high-availability.storageDir: $1\" >> conf/flink-conf.yaml",
+            false,
+        ),
+        (
+            "cat >>\"$CONF/flink-conf.yaml\" <<END\nhigh-availability.storageDir: $1\nEND",
+            false,
+        ),
+        (
+            "echo \"high-availability.storageDir: $1\" >> deploy.log",
+            true,
+        ),
+        ("echo \"rest.port: $1\" >> conf/flink-conf.yaml", true),
+    ];
+    for (script, is_reported) in cases {
+        let found = on_hosts(
+            "high-availability: zookeeper",
+            "jm1:8081\njm2:8081",
+            ("deploy.sh", script),
+        );
+        assert_eq!(found.contains("HA003"), is_reported, "{script}: {found}");
+    }
+}
+
+#[test]
+fn a_hook_can_give_a_volume_to_flink() {
+    let services = "services:
+  jobmanager: &node
+    image: flink:1.20.1
+    command: jobmanager
+    volumes: ['state:/state']
+    post_start: [{command: chown flink /state, user: USER}]
+    environment:
+      FLINK_PROPERTIES: |
+        jobmanager.rpc.address: jobmanager
+        execution.checkpointing.dir: file:///state
+        execution.checkpointing.interval: 10s
+  taskmanager: {<<: *node, command: taskmanager}
+volumes: {state: {}}
+";
+    let reported = ["flink", "root"].map(|user| {
+        findings(&[("compose.yaml", &services.replace("USER", user))]).contains("CP011")
+    });
+    assert_eq!(reported, [true, false]);
+}
+
+#[test]
+fn a_password_can_have_the_marks_of_hiera() {
+    let cases = [
+        ("Zq8%{x}vLk2Xw9", true),
+        ("Zq8%{vLk2}Xw9", true),
+        ("%{lookup('flink::s3_key')}", false),
+        ("%{::s3_key}", false),
+        ("%{secretKey}", false),
+    ];
+    for (value, is_reported) in cases {
+        let found = findings(&[("flink-conf.yaml", &format!("s3.secret-key: {value}"))]);
+        assert_eq!(found.contains("KY006"), is_reported, "{value}: {found}");
+    }
+}

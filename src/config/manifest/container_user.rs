@@ -74,3 +74,9 @@ pub(super) fn may_run_commands_as_root(service: Part<'_>) -> bool {
         _ => service.get("entrypoint").is_some(),
     }
 }
+
+/// True if a command in `post_start` has `user: root`, so that it can give a volume to Flink.
+pub(super) fn has_hook_as_root(service: Part<'_>) -> bool {
+    let mut hooks = service.get("post_start").into_iter().flat_map(Part::items);
+    hooks.any(|hook| ContainerUser::of_service(hook) == ContainerUser::Root)
+}

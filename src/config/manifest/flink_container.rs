@@ -3,7 +3,7 @@
 use super::compose_file::{ComposeFile, ServiceNetworks};
 use super::config_map_use::unlisted_sub_path;
 use super::container_fault::{ContainerFault, FaultKind};
-use super::container_user::{ContainerUser, may_run_commands_as_root};
+use super::container_user::{ContainerUser, has_hook_as_root, may_run_commands_as_root};
 use super::empty_lib::empty_lib;
 use super::image::{ImageVersion, known_text};
 use super::memory_limit::MemoryLimit;
@@ -284,10 +284,10 @@ impl FlinkContainers {
         let volumes: Vec<MountedVolume> = list(service, "volumes")
             .filter_map(service_volume)
             .collect();
-        let runs_commands = process
-            .as_ref()
-            .is_none_or(|p| p.is_prepared && may_run_commands_as_root(service));
-        if runs_commands && self.compose_file.may_prepare_volumes(service) {
+        let is_root = may_run_commands_as_root(service);
+        let runs_commands = process.as_ref().is_none_or(|p| p.is_prepared && is_root);
+        let prepares_volumes = runs_commands && self.compose_file.may_prepare_volumes(service);
+        if prepares_volumes || has_hook_as_root(service) {
             let sources = volumes.iter().filter_map(|volume| volume.source.clone());
             self.other_volumes.extend(sources);
         }
