@@ -25,7 +25,7 @@ mod run_commands;
 pub mod secrets;
 pub mod source;
 mod span;
-mod traced_text;
+pub(crate) mod traced_text;
 pub mod value;
 pub mod yaml;
 mod yarn_site;

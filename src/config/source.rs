@@ -52,6 +52,8 @@ pub struct Rendering {
     pub replaced: Vec<Span>,
     /// The file whose values were put on top of the default values, or the kustomization.
     pub values_file: Option<String>,
+    /// The files that `values_file` names: `valueFiles` of Argo CD, or all files of an overlay.
+    pub used_files: Vec<String>,
 }
 
 impl Rendering {
@@ -201,6 +203,13 @@ impl Text {
                 replaced.any(|value| (value.start..value.end).contains(&origin.start))
             })
         })
+    }
+
+    /// See [`Rendering::used_files`].
+    pub fn used_files(&self) -> &[String] {
+        self.rendering
+            .as_ref()
+            .map_or(&[], |rendering| &rendering.used_files)
     }
 
     /// For a rendered chart, the file whose values were put on top of the default values.

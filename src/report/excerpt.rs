@@ -9,7 +9,7 @@ use crate::visible;
 use std::ops::Range;
 
 /// Lines that are shown before and after the labels.
-const CONTEXT_LINES: usize = 2;
+pub(super) const CONTEXT_LINES: usize = 2;
 
 /// A part of a text that knows its position in the whole text.
 #[derive(Debug)]
@@ -31,15 +31,16 @@ pub(super) struct Excerpt {
 impl Excerpt {
     /// Takes the lines around `range`. `start_line` is the line number of its start, counted from
     /// 1.
-    pub(super) fn new(name: &str, text: &str, range: Range<usize>, start_line: usize) -> Self {
+    pub(super) fn new(
+        name: &str,
+        text: &str,
+        range: Range<usize>,
+        start_line: usize,
+        context_lines: usize,
+    ) -> Self {
         let start = floor_boundary(text, range.start);
         let end = floor_boundary(text, range.end.max(start));
 
-        let context_lines = if may_have_unmarked_secret(text) {
-            0
-        } else {
-            CONTEXT_LINES
-        };
         let mut excerpt_start = line_start(text, start);
         for _ in 0..context_lines {
             excerpt_start = line_start(text, excerpt_start.saturating_sub(1));
@@ -120,7 +121,7 @@ mod tests {
     #[test]
     fn places_count_the_escapes_before_them() {
         let text = "a\u{a0}b\u{200b}\nc";
-        let excerpt = Excerpt::new("x", text, 0..1, 1);
+        let excerpt = Excerpt::new("x", text, 0..1, 1, 1);
         assert_eq!(excerpt.text, "a\\u00a0b\\u200b\nc");
 
         for place in ["b", "c"] {

@@ -91,6 +91,8 @@ pub struct File {
     pub source: Source,
     /// The name in formats for programs. They can open the file from another directory than fctl.
     pub name: String,
+    /// True if other files can replace its values. fctl does not see whether those were secrets.
+    pub has_replaced_values: bool,
     /// Where the configuration has secret values.
     secrets: Arc<[Span]>,
     /// Computed when it is first needed.
@@ -107,6 +109,7 @@ impl File {
         Self {
             source: source.clone(),
             name: source.name.trim_start_matches("./").to_owned(),
+            has_replaced_values: false,
             secrets: secrets::values(config).into(),
             masked: Arc::default(),
             shown: Arc::default(),

@@ -3,7 +3,7 @@
 //! This is the only file that uses miette. The source lines that it shows come from the masked
 //! text, never from the file itself.
 
-use super::excerpt::{Excerpt, may_have_unmarked_secret};
+use super::excerpt::{CONTEXT_LINES, Excerpt, may_have_unmarked_secret};
 use super::folded::lines_text;
 use super::screen::Screen;
 use super::wrap::{wrapped, wrapped_line};
@@ -419,8 +419,10 @@ fn excerpt(file: &File, name: &str, span: Span, labels: &[LabeledSpan]) -> Optio
     let position = file.source.position(span.start);
     let start_line = position.line.saturating_sub(lines_before_finding);
 
-    let mut excerpt = Excerpt::new(name, masked, start..end, start_line);
-    if excerpt.text.trim_end().contains('\n') && may_have_unmarked_secret(masked) {
+    let shows_one_line = file.has_replaced_values || may_have_unmarked_secret(masked);
+    let context_lines = if shows_one_line { 0 } else { CONTEXT_LINES };
+    let mut excerpt = Excerpt::new(name, masked, start..end, start_line, context_lines);
+    if excerpt.text.trim_end().contains('\n') && shows_one_line {
         return None;
     }
 

@@ -207,3 +207,104 @@ fn a_password_that_no_template_uses_is_masked() {
         );
     }
 }
+
+#[test]
+fn the_value_files_of_an_application_are_merged_in_their_order() {
+    let cases = [
+        ("valueFiles: [/envs/off.yaml, /envs/on.yaml]", true),
+        ("valueFiles: [values.yaml, ../../envs/on.yaml]", true),
+        ("valueFiles: [/envs/on.yaml, /envs/off.yaml]", false),
+        (
+            "{valueFiles: [/envs/on.yaml], valuesObject: {DIRECTORY}}",
+            false,
+        ),
+        (
+            "{valueFiles: [/envs/on.yaml], parameters: [{name: a, value: b}]}",
+            false,
+        ),
+        (
+            "{valueFiles: [/envs/on.yaml], valuesObject: {parameters: a}}",
+            true,
+        ),
+        ("valueFiles: [/envs/on.yaml, /envs/absent.yaml]", false),
+    ];
+    for (helm, is_reported) in cases {
+        let found = with_chart(
+            DEFAULTS,
+            &[
+                (
+                    "apps/a.yaml",
+                    &application(&helm.replace("DIRECTORY", DIRECTORY)),
+                ),
+                (
+                    "envs/on.yaml",
+                    "flinkConfiguration: {high-availability.type: kubernetes}",
+                ),
+                (
+                    "envs/off.yaml",
+                    "flinkConfiguration: {high-availability.type: NONE}",
+                ),
+            ],
+        );
+        assert_eq!(
+            found.contains("HA003: with a.yaml"),
+            is_reported,
+            "{helm}: {found}"
+        );
+    }
+}
+
+#[test]
+fn value_files_of_another_repository_are_not_known() {
+    let reported = ["shop", "other"].map(|origin| {
+        let object = format!(
+            "apiVersion: argoproj.io/v1alpha1
+kind: Application
+spec:
+  sources:
+  - {{repoURL: shop, path: charts/wren, helm: {{valueFiles: [$own/prod.yaml]}}}}
+  - {{repoURL: {origin}, ref: own}}
+"
+        );
+        let values = "flinkConfiguration: {heartbeat.timeout: 60s}";
+        with_chart(DEFAULTS, &[("a.yaml", &object), ("prod.yaml", values)]).contains("HA003")
+    });
+    assert_eq!(reported, [true, false]);
+}
+
+#[test]
+fn a_wrong_value_in_a_value_file_is_reported_once_unless_it_is_replaced() {
+    for (own_values, count) in [("debug: true", 1), ("flinkVersion: v1_20", 0)] {
+        let object = application(&format!(
+            "{{valueFiles: [values-prod.yaml], valuesObject: {{{own_values}}}}}"
+        ));
+        let found = with_chart(
+            DEFAULTS,
+            &[
+                ("apps/a.yaml", &object),
+                ("charts/wren/values-prod.yaml", "flinkVersion: twenty"),
+            ],
+        );
+        assert_eq!(found.matches("KY009").count(), count, "{found}");
+    }
+}
+
+#[test]
+fn a_secret_that_a_later_file_replaces_is_not_shown() {
+    let template = [TEMPLATE, "    s3.secret-key: {{ .Values.login }}"].concat();
+    let directory = repository(&[
+        ("charts/wren/Chart.yaml", "name: wren"),
+        ("charts/wren/values.yaml", DEFAULTS),
+        ("charts/wren/templates/flink.yaml", &template),
+        ("app.yaml", &application("valueFiles: [/a.yaml, /b.yaml]")),
+        ("a.yaml", "login: Zq8vLk2Xw9\nflinkVersion: twenty"),
+        ("b.yaml", "login: Zq8vR4mNw7"),
+    ]);
+    let path = directory.path().to_str().expect("UTF-8");
+
+    let report = fctl(["validate", "--recursive", path]).run().stdout;
+    assert!(
+        report.contains("flinkVersion: twenty") && !report.contains("Zq8v"),
+        "{report}"
+    );
+}

@@ -1,6 +1,6 @@
 //! Manifests and plain files that kustomize changes before a cluster gets them.
 
-use crate::given_files::{repository, validate};
+use crate::given_files::{problems, repository, validate};
 use crate::missing_parts::{config_map, deployment, with_config_map};
 use crate::plain_pods::findings;
 use crate::support::fctl;
@@ -324,4 +324,94 @@ fn a_finding_in_a_patch_shows_no_other_line() {
         "{report}"
     );
     assert!(!report.contains("Zq8v"), "{report}");
+}
+
+/// Both overlays lack the directory for HA data.
+fn two_incomplete_overlays() -> tempfile::TempDir {
+    let overlay = format!(
+        "resources: [../base]\n{}",
+        sets_option("heartbeat.timeout", "'60000'")
+    );
+    repository(&[
+        (".git/HEAD", ""),
+        ("base/kustomization.yaml", "resources: [a.yaml]"),
+        (
+            "base/a.yaml",
+            &deployment("high-availability.type: kubernetes", ""),
+        ),
+        ("dev/kustomization.yaml", &overlay),
+        ("prod/kustomization.yaml", &overlay),
+    ])
+}
+
+#[test]
+fn overlays_share_a_finding_however_the_directory_is_written() {
+    let directory = two_incomplete_overlays();
+
+    for path in [
+        ".",
+        "./",
+        "base/..",
+        directory.path().to_str().expect("UTF-8"),
+    ] {
+        let run = validate(directory.path(), &["--recursive", path]);
+        assert_eq!(
+            problems(&run).concat().matches("HA003").count(),
+            1,
+            "{path}"
+        );
+        assert!(
+            run.stdout
+                .contains("with dev/kustomization.yaml or prod/kustomization.yaml, "),
+            "{path}"
+        );
+    }
+}
+
+#[test]
+fn the_baseline_of_one_overlay_does_not_hide_the_finding_of_another() {
+    let directory = two_incomplete_overlays();
+    let args = [
+        "--recursive",
+        ".",
+        "--baseline",
+        "known",
+        "--update-baseline",
+    ];
+    validate(directory.path(), &args);
+    assert!(problems(&validate(directory.path(), &args[..4])).is_empty());
+
+    std::fs::rename(directory.path().join("prod"), directory.path().join("test"))
+        .expect("a new name");
+    let report = validate(directory.path(), &args[..4]).stdout;
+    assert!(
+        report.contains("with test/kustomization.yaml, "),
+        "{report}"
+    );
+}
+
+#[test]
+fn an_overlay_whose_base_is_outside_of_the_search_is_named() {
+    let directory = two_incomplete_overlays();
+
+    for args in [&["-r", "prod"][..], &["-r", "prod", "base"]] {
+        let report = validate(directory.path(), args).stdout;
+        assert!(
+            report.contains("outside of the searched directory"),
+            "{report}"
+        );
+    }
+}
+
+#[test]
+fn a_finding_in_the_base_does_not_hide_one_in_a_patch() {
+    let options = config_map("jobmanager.memory.process.size: 2g");
+    let pod = with_config_map(
+        "jobmanager",
+        "flink:1.18.1",
+        "args: [jobmanager], resources: {limits: {memory: 1Gi}}",
+    );
+
+    let found = with_overlays(&[&options, &pod], &["", &sets_limit("1500Mi")]);
+    assert!(found.contains("1Gi") && found.contains("1500Mi"), "{found}");
 }

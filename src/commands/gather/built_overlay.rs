@@ -11,8 +11,10 @@ use crate::config::Source;
 use crate::config::kustomize::{BuiltOverlay, OverlayFiles};
 use crate::config::manifest::{self, OperatorDefaults, contains_any};
 use crate::config::source::Rendering;
+use crate::config::traced_text::TracedText;
 use crate::error::Error;
 use crate::io::Bounds;
+use std::cell::Cell;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -51,8 +53,12 @@ pub(super) fn load(
 
     let share = BYTES_OF_PROJECT / overlays::count_around(path, bounds).max(1);
     let most_bytes = share.clamp(LEAST_BYTES, MOST_BYTES);
+    let reader = LocalFiles {
+        bounds,
+        needs_outer_file: Cell::new(false),
+    };
     let BuiltOverlay { files, objects } =
-        BuiltOverlay::new(&read_source(path, bounds)?, &LocalFiles(bounds), most_bytes);
+        BuiltOverlay::new(&read_source(path, bounds)?, &reader, most_bytes);
     let changes_objects = |file: &Source| {
         kustomize::is_kustomization(Path::new(&file.name))
             && contains_any(&file.text, &CHANGING_FIELDS)
@@ -63,6 +69,13 @@ pub(super) fn load(
     let objects = match objects {
         Ok(objects) if manifest::is_about_flink(objects.as_str()) => objects,
         Ok(_) => return None,
+        Err(_) if reader.needs_outer_file.get() => {
+            return Some(Err(Error::NotJudged {
+                path: text.name.clone(),
+                reason: "this overlay uses files outside of the searched directory; search one directory that also contains its base".to_owned(),
+                help: "".into(),
+            }));
+        }
         Err(reason) => {
             return files
                 .iter()
@@ -71,11 +84,23 @@ pub(super) fn load(
         }
     };
 
+    load_objects(text, objects, &files, args, options).map(Ok)
+}
+
+/// `None` if the objects have no configuration.
+fn load_objects(
+    text: &FileText<'_>,
+    objects: TracedText,
+    files: &[Source],
+    args: &TargetArgs,
+    options: LoadOptions,
+) -> Option<(LoadedConfigs, OperatorDefaults)> {
     let rendering = Arc::new(Rendering {
         text: objects,
-        files: Source::joined("", &files),
+        files: Source::joined("", files),
         replaced: Vec::new(),
         values_file: Some(text.name.clone()),
+        used_files: files.iter().skip(1).map(|file| file.name.clone()).collect(),
     });
     let source = Source::rendered(text.name.as_str(), rendering.clone());
     let (mut manifest, operator_defaults) = search(&source.text);
@@ -85,14 +110,14 @@ pub(super) fn load(
     }
 
     let whole_file = embedded::report_file(&source, &manifest);
-    let joined_files = report_files(&files, &rendering, &manifest);
+    let joined_files = report_files(files, &rendering, &manifest);
     let mut configs = embedded::assess(&source, manifest, text.file, args, options);
     for loaded in configs.iter_mut().flatten() {
         loaded.offsets_match = false;
         loaded.around = Some(whole_file.clone());
         loaded.joined_files.clone_from(&joined_files);
     }
-    Some(Ok((configs, operator_defaults)))
+    Some((configs, operator_defaults))
 }
 
 fn has_config(file: &Source) -> bool {
@@ -113,25 +138,41 @@ fn not_built(text: &FileText<'_>, reason: &str) -> Error {
 }
 
 /// The files in the searched directories.
-struct LocalFiles<'a>(&'a Bounds);
+struct LocalFiles<'a> {
+    bounds: &'a Bounds,
+    /// True once a kustomization has named a path outside of them.
+    needs_outer_file: Cell<bool>,
+}
+
+impl LocalFiles<'_> {
+    /// The path as the search writes it, which begins with the directory that the user typed.
+    fn resolve(&self, user: &Source, path: &str) -> PathBuf {
+        let joined = join(&Path::new(&user.name).with_file_name(""), path);
+        let root = self.bounds.root().unwrap_or(Path::new(""));
+
+        match joined.strip_prefix(join(root, "")) {
+            Ok(inner) if !inner.starts_with("..") => root.join(inner),
+            _ => {
+                self.needs_outer_file.set(true);
+                joined
+            }
+        }
+    }
+}
 
 impl OverlayFiles for LocalFiles<'_> {
     fn kustomization(&self, user: &Source, path: &str) -> Option<Source> {
-        let directory = resolved(user, path);
+        let directory = self.resolve(user, path);
         kustomize::NAMES
             .iter()
-            .find_map(|name| read_source(&directory.join(name), self.0))
+            .find_map(|name| read_source(&directory.join(name), self.bounds))
     }
 
     fn manifest(&self, user: &Source, path: &str) -> Option<Source> {
-        read_source(&resolved(user, path), self.0)
+        read_source(&self.resolve(user, path), self.bounds)
     }
 
     fn data(&self, user: &Source, path: &str) -> Option<Source> {
         is_insertable(path).then(|| self.manifest(user, path))?
     }
-}
-
-fn resolved(user: &Source, path: &str) -> PathBuf {
-    join(&Path::new(&user.name).with_file_name(""), path)
 }

@@ -1,9 +1,14 @@
 //! Finds the files with values with which a project installs one of its charts.
 
 use super::account_permissions::scope_of;
-use super::chart_files::{ChartFile, is_subchart, read_chart_files, read_other_values};
+use super::chart_files::{
+    ChartFile, is_subchart, read_chart_files, read_other_values, read_source,
+};
 use super::directory_names::is_old_copy;
+use super::files_around::is_yaml;
+use super::helmfile::join;
 use super::overlays::is_patched;
+use super::project_files::project_directory;
 use super::project_values::ProjectValues;
 use crate::config::helm::environment::ValuesPurpose;
 use crate::config::helm::inline_values::dependency_keys;
@@ -22,14 +27,38 @@ const MOST_CHARTS: usize = 50;
 /// Further objects that install one chart are neither checked nor listed.
 const MOST_OBJECTS: usize = 100;
 
+/// An object with more `valueFiles` is not rendered.
+const MOST_USED_FILES: usize = 10;
+
 /// A file for `helm install --values`.
 pub(super) struct ChartRelease {
     /// The file, named by its path in the search: `./chart/values-prod.yaml`.
     pub(super) values: Source,
     /// Where the values stand, if the file has an object of Argo CD or Flux around them.
     pub(super) place: Option<Span>,
+    /// The files that the object names. Its own values win over them.
+    pub(super) used_files: Vec<Source>,
     /// Other files that the same `helm install` can get, such as `values-common.yaml`.
     pub(super) companions: Vec<Source>,
+}
+
+impl ChartRelease {
+    /// The values that this object puts on top of a file. There are none if it does not name the file.
+    fn values_after(&self, file: &Source) -> Vec<Source> {
+        let Some(index) = self
+            .used_files
+            .iter()
+            .position(|used| used.name == file.name)
+        else {
+            return Vec::new();
+        };
+        let own = Source::new("", self.values.slice(self.place.unwrap_or_default()));
+        self.used_files[index + 1..]
+            .iter()
+            .cloned()
+            .chain([own])
+            .collect()
+    }
 }
 
 /// One of the files that can be for a chart.
@@ -49,7 +78,14 @@ pub(super) fn find_releases(
 ) -> Option<Vec<ChartRelease>> {
     if !is_subchart(chart) {
         let mut releases = releases_with_keys(chart, &known_keys(files), bounds)?;
-        releases.extend(releases_in_objects(chart, bounds).unwrap_or_default());
+        let of_objects = releases_in_objects(chart, bounds).unwrap_or_default();
+        for release in &mut releases {
+            let later = of_objects
+                .iter()
+                .flat_map(|object| object.values_after(&release.values));
+            release.companions.extend(later);
+        }
+        releases.extend(of_objects);
         return Some(releases);
     }
 
@@ -67,19 +103,29 @@ pub(super) fn find_releases(
 fn releases_in_objects(chart: &Path, bounds: &Bounds) -> Option<Vec<ChartRelease>> {
     let description = bounds.real_path(&chart.join("Chart.yaml"))?;
     let found = &ProjectValues::inline_values(chart, bounds).releases;
+    let real_chart = description.parent()?;
+    let root = project_directory(real_chart, bounds).unwrap_or(real_chart);
+    let as_searched = |file: &Source| {
+        let path = Candidate::new(file, chart, real_chart)?.searched_path;
+        Some(Source::new(path.display().to_string(), &file.text))
+    };
 
-    let unchanged = found
-        .iter()
-        .filter(|(file, _)| !is_patched(Path::new(&file.name), bounds));
-    let releases = unchanged.filter_map(|(file, place)| {
-        let path = Candidate::new(file, chart, description.parent()?)?.searched_path;
+    let unchanged = found.iter().filter(|(file, release)| {
+        release.files.len() <= MOST_USED_FILES && !is_patched(Path::new(&file.name), bounds)
+    });
+    let releases = unchanged.take(MOST_OBJECTS).filter_map(|(file, release)| {
+        let paths = release.files.iter().map(|path| join(root, path));
+        let used_files = paths
+            .skip_while(|path| *path == real_chart.join("values.yaml"))
+            .map(|path| as_searched(&read_source(&path, bounds).filter(|_| is_yaml(&path))?));
         Some(ChartRelease {
-            values: Source::new(path.display().to_string(), &file.text),
-            place: Some(*place),
+            values: as_searched(file)?,
+            place: Some(release.place),
+            used_files: used_files.collect::<Option<_>>()?,
             companions: Vec::new(),
         })
     });
-    Some(releases.take(MOST_OBJECTS).collect())
+    Some(releases.collect())
 }
 
 fn releases_with_keys(
@@ -165,6 +211,7 @@ impl<'a> Candidate<'a> {
         ChartRelease {
             values: Source::new(self.searched_path.display().to_string(), &self.source.text),
             place: None,
+            used_files: Vec::new(),
             companions: companions.map(|other| other.source.clone()).collect(),
         }
     }

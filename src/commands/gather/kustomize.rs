@@ -22,7 +22,7 @@ pub(crate) fn is_kustomization(path: &Path) -> bool {
 }
 
 /// True if a `kustomization.yaml` uses the file as a patch, or contains it.
-pub(super) fn is_patch(path: &Path, bounds: &Bounds) -> bool {
+pub(crate) fn is_patch(path: &Path, bounds: &Bounds) -> bool {
     if is_kustomization(path) {
         return true;
     }

@@ -147,7 +147,7 @@ pub(crate) use context::Context;
 pub(crate) use files_around::is_yaml;
 pub(crate) use helmfile::{is_helmfile, merged_files};
 pub(crate) use job_file::is_searched_job;
-pub(crate) use kustomize::is_kustomization;
+pub(crate) use kustomize::{is_kustomization, is_patch};
 pub(crate) use project::Project;
 pub(crate) use single_dockerfile::is_searched_dockerfile;
 pub(crate) use skipped_searches::skipped_searches;

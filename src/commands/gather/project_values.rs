@@ -5,11 +5,11 @@ use super::cache::Cache;
 use super::containers::read_text;
 use super::files_around::{has_extension, is_yaml};
 use super::project_files::project_directory;
+use crate::config::Source;
 use crate::config::helm::inline_values::{
-    chart_name, dependency_keys, values_below, values_in_objects,
+    ObjectRelease, chart_name, dependency_keys, values_below, values_in_objects,
 };
 use crate::config::manifest::{contains_any, is_object};
-use crate::config::{Source, Span};
 use crate::io::Bounds;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -37,8 +37,8 @@ pub(super) struct ProjectValues {
 #[derive(Default)]
 pub(super) struct ChartUses {
     pub(super) values: Vec<Source>,
-    /// The file of each object that has all values for a release, and the place of the values.
-    pub(super) releases: Vec<(Source, Span)>,
+    /// The file of each object of which fctl knows all values.
+    pub(super) releases: Vec<(Source, ObjectRelease)>,
 }
 
 impl ProjectValues {
@@ -103,7 +103,7 @@ impl ProjectValues {
                 found
                     .releases
                     .into_iter()
-                    .map(|place| (file.clone(), place)),
+                    .map(|release| (file.clone(), release)),
             );
             found.texts
         });

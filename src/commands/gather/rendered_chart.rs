@@ -158,7 +158,8 @@ impl FlinkChart {
             }
 
             let mut files = files.clone();
-            files.push((RELEASE_VALUES.to_owned(), release.values));
+            let values = release.used_files.into_iter().chain([release.values]);
+            files.extend(values.map(|file| (RELEASE_VALUES.to_owned(), file)));
             if let Some(chart) = Self::render(files, release.place, || Some(release.companions)) {
                 searched_bytes += chart.config_starts.len() * chart.rendering.text.as_str().len();
                 rendered.charts.push(chart);
@@ -204,11 +205,13 @@ impl FlinkChart {
         // A chart that installs the operator can give it options for all FlinkDeployments.
         let configures_operator = joined.slice(values_place).contains("defaultConfiguration");
 
+        let mut used_files = names_of_values(&files);
         let rendering = Arc::new(Rendering {
             text: rendered.text,
             files: joined,
             replaced: other_values.replaced,
-            values_file: release.map(|((_, file), _)| file.name.clone()),
+            values_file: used_files.pop(),
+            used_files,
         });
         let source = Source::rendered("", rendering.clone());
         let places = entries(&manifest).filter_map(option_place);
@@ -316,6 +319,11 @@ impl FlinkChart {
         let end = after.map_or(template_output.end, |a| text.len() - a.trim_start().len());
         self.gaps.iter().any(|gap| (start..=end).contains(gap))
     }
+}
+
+fn names_of_values(files: &[ChartFile]) -> Vec<String> {
+    let of_release = files.iter().filter(|(path, _)| path == RELEASE_VALUES);
+    of_release.map(|(_, file)| file.name.clone()).collect()
 }
 
 /// True if other values can remove the fault by adding a volume, a file, a port or a Service.

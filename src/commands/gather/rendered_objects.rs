@@ -56,7 +56,9 @@ pub(super) fn report_files(
             notes: Vec::new(),
             load: Load::Ok,
         };
-        File::new(source, &config)
+        let mut file = File::new(source, &config);
+        file.has_replaced_values = rendering.used_files.contains(&source.name);
+        file
     });
     files.collect()
 }

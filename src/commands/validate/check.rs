@@ -1,9 +1,10 @@
 //! Checks every configuration in one file.
 
 use super::checked_config::{CheckedConfig, ConfigResult, unique_part};
-use super::known_findings::KnownFindings;
+use super::known_findings::{KnownFindings, ReleaseFinding};
 use super::other_values::check_releases;
 use super::repeated::merge_repeated;
+use super::shared_findings::name_releases;
 use super::stats::AvailableFixes;
 use super::validate_run::{InputFile, ValidateRun, load_configs};
 use crate::commands::host::MachineInput;
@@ -28,6 +29,8 @@ pub(super) struct AppliedFixes {
 #[derive(Default)]
 pub(super) struct PathResult {
     pub(super) configs: Vec<ConfigResult>,
+    /// The findings of overlays and releases, each with the file of the release.
+    pub(super) of_releases: Vec<(ReleaseFinding, String)>,
     pub(super) errors: Vec<Error>,
     /// Files that a recursive search found and that fctl never checks, each with the reason.
     pub(super) left_out: Vec<(String, String)>,
@@ -86,7 +89,10 @@ pub(super) fn check_file(
                 }
             }
 
-            checked_configs.extend(releases);
+            for mut release in releases {
+                result.of_releases.extend(name_releases(&mut release, run));
+                checked_configs.push(release);
+            }
 
             // Each release of a helmfile has files of its own.
             let is_part = |config: &&mut CheckedConfig| config.loaded.joined_files.is_empty();

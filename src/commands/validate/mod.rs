@@ -21,6 +21,7 @@ mod rendered;
 mod repeated;
 mod reported_alone;
 mod same_findings;
+mod shared_findings;
 mod stats;
 mod total;
 mod validate_run;
@@ -44,7 +45,7 @@ use duplicates::UniqueFiles;
 use fix::Edits;
 use parallel::for_each_in_order;
 use stats::AvailableFixes;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::ffi::OsString;
 use std::path::PathBuf;
 use total::Total;
@@ -185,6 +186,7 @@ fn check_paths(args: &Validate, style: Style, host: &mut Host<'_>) -> Result<Tot
         files: &files,
         has_tables: file_count < MANY_FILES || args.verbose,
         conflicts: BTreeMap::new(),
+        releases_by_finding: HashMap::new(),
         format: match args.format {
             Format::Text if has_many && !args.verbose => Format::Concise,
             format => format,
@@ -326,7 +328,8 @@ fn check_files(
     }
 
     run.conflicts = conflicts::find_conflicts(&results);
-    let conflicting = conflicts::conflicting_files(&results, &run.conflicts);
+    run.releases_by_finding = conflicts::find_shared(&results);
+    let conflicting = conflicts::conflicting_files(&results, run);
     let files: Vec<&InputFile> = conflicting.iter().map(|index| &files[*index]).collect();
 
     let check_again = |file: &&InputFile| {

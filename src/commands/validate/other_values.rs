@@ -6,11 +6,12 @@ use super::checked_config::{CheckedConfig, findings, unique_part};
 use super::known_findings::KnownFindings;
 use super::reported_alone::ReportedAlone;
 use super::validate_run::{ValidateRun, load_configs};
-use crate::commands::gather::{LoadedConfig, Project, is_kustomization, is_yaml};
+use crate::commands::gather::{LoadedConfig, Project, is_kustomization, is_patch, is_yaml};
 use crate::commands::host::MachineInput;
 use crate::config::manifest::file_name;
 use crate::error::Error;
-use crate::report::{Diagnostic, File, Report, Severity};
+use crate::io::{Bounds, ConfigFile};
+use crate::report::{Diagnostic, File, Severity};
 use crate::rules::Selection;
 use crate::rules::list::RULES;
 use std::collections::{HashMap, HashSet};
@@ -35,43 +36,52 @@ pub(super) fn check_releases(
     let with_defaults = reported_alone(configs);
     let mut checked = Vec::new();
     let mut part_counts = HashMap::new();
-    let mut known_by_file = HashMap::new();
+    let mut known_by_file: HashMap<&String, KnownFindings> = HashMap::new();
+    // A file is rendered alone before the objects that name it.
+    let mut with_one_file: HashMap<String, ReportedAlone> = HashMap::new();
+
     for mut loaded in releases {
-        // The search leaves out what Git ignores.
-        let mut files = run.files.iter().map(|input| &input.file);
-        let Some(file) =
-            files.find(|file| Some(file.given.as_str()) == loaded.source.values_file())
+        let Some(file) = loaded
+            .source
+            .values_file()
+            .and_then(|name| run.searched_file(name))
         else {
             continue;
         };
-        let (known, of_files) = known_by_file.entry(&file.given).or_insert_with(|| {
-            (
-                KnownFindings::default(),
-                check_files_alone(&loaded, run, input),
-            )
-        });
-        let is_overlay = is_kustomization(Path::new(&loaded.source.name));
-
+        let used_files = loaded.source.used_files().to_vec();
+        let of_files = check_files_alone(&loaded, run, input);
+        let of_earlier = used_files.iter().filter_map(|name| with_one_file.get(name));
+        let mut reported: Vec<_> = of_files.iter().map(Arc::as_ref).chain(of_earlier).collect();
+        reported.push(&with_defaults);
         let is_new = |finding: &Diagnostic, files: &[File]| {
-            let mut all = of_files.iter().map(Arc::as_ref).chain([&with_defaults]);
             finding.severity > Severity::Info
-                && !all.any(|alone| {
-                    alone.has_line_of(finding, files) || is_overlay && alone.has_moved(finding)
-                })
-                && (!is_overlay || is_wanted_in_file(finding, files, run))
+                && !is_reported(finding, files, &reported, file)
+                && (used_files.is_empty() || is_wanted_in_file(finding, files, run))
         };
 
         if let Some(part) = &mut loaded.manifest_part {
             *part = format!("{part} with {}", short_name(&file.given));
         }
         let part = unique_part(&loaded, &mut part_counts);
-        let mut config = CheckedConfig::new(loaded, part, run, |report| {
+        let mut own = Vec::new();
+        let config = CheckedConfig::new(loaded, part, run, |report| {
             report
                 .diagnostics
                 .retain(|finding| is_new(finding, &report.files));
-            known.remove_from(report);
+            known_by_file
+                .entry(&file.given)
+                .or_default()
+                .remove_from(report);
+            own.clone_from(&report.diagnostics);
         });
-        name_values(&file.given, &mut config.report);
+
+        for finding in &own {
+            with_one_file.entry(file.given.clone()).or_default().add(
+                finding,
+                &config.report.files,
+                true,
+            );
+        }
         if config.known > 0 || !config.report.diagnostics.is_empty() {
             checked.push(config);
         }
@@ -79,26 +89,47 @@ pub(super) fn check_releases(
     checked
 }
 
+/// `release` is the kustomization, or the file with the values.
+fn is_reported(
+    finding: &Diagnostic,
+    files: &[File],
+    reported: &[&ReportedAlone],
+    release: &ConfigFile,
+) -> bool {
+    let is_overlay = is_kustomization(Path::new(&release.given));
+    let patch = patch_of(finding, files, &release.bounds);
+    reported.iter().any(|alone| {
+        alone.has_line_of(finding, files) || is_overlay && alone.has_moved(finding, patch)
+    })
+}
+
+/// The name of the file with the finding, if its line is a part of a patch.
+fn patch_of<'a>(finding: &Diagnostic, files: &'a [File], bounds: &Bounds) -> Option<&'a str> {
+    let source = &files[finding.site.in_file()?.0].source;
+    let is_in_patch = finding.site.span().is_some()
+        && is_patch(Path::new(&source.name), bounds)
+        && !source.text.contains("configMapGenerator");
+    is_in_patch.then_some(&source.name)
+}
+
 fn is_release(loaded: &LoadedConfig) -> bool {
     loaded.source.values_file().is_some()
 }
 
-/// Checks the file with the values for a chart, or all files of an overlay.
+/// Checks the files with the values for a chart, or all files of an overlay.
 fn check_files_alone(
     release: &LoadedConfig,
     run: &ValidateRun<'_>,
     input: &mut MachineInput<'_>,
 ) -> Vec<Arc<ReportedAlone>> {
-    let own_name = release.source.name.as_str();
-    let names: HashSet<&str> = if is_kustomization(Path::new(own_name)) {
-        let names = release
-            .joined_files
-            .iter()
-            .map(|file| file.source.name.as_str());
-        names.filter(|name| *name != own_name).collect()
-    } else {
-        release.source.values_file().into_iter().collect()
-    };
+    let source = &release.source;
+    let values_file = source.values_file().filter(|name| *name != source.name);
+    let names: HashSet<&str> = source
+        .used_files()
+        .iter()
+        .map(String::as_str)
+        .chain(values_file)
+        .collect();
 
     let files = run.files.iter().map(|input| &input.file);
     files
@@ -145,8 +176,7 @@ fn is_wanted_in_file(finding: &Diagnostic, files: &[File], run: &ValidateRun<'_>
     }
 
     let name = file_of(finding, files);
-    let is_searched =
-        !is_yaml(Path::new(name)) || run.files.iter().any(|input| input.file.given == name);
+    let is_searched = !is_yaml(Path::new(name)) || run.searched_file(name).is_some();
 
     let project = Project::of(Some(Path::new(name))).ok().flatten();
     let ignored = project
@@ -159,26 +189,16 @@ fn is_wanted_in_file(finding: &Diagnostic, files: &[File], run: &ValidateRun<'_>
             .any(|rule| rule.id == finding.rule && selection.takes(rule))
 }
 
-fn file_of<'a>(finding: &Diagnostic, files: &'a [File]) -> &'a str {
+pub(super) fn file_of<'a>(finding: &Diagnostic, files: &'a [File]) -> &'a str {
     finding
         .site
         .in_file()
         .map_or("", |(index, _)| &files[index].source.name)
 }
 
-/// Says with which values a finding in another file of the chart appears.
-fn name_values(values_file: &str, report: &mut Report) {
-    for finding in &mut report.diagnostics {
-        if file_of(finding, &report.files) != values_file {
-            let start = format!("with {}, ", short_name(values_file));
-            finding.message.fact.insert_str(0, &start);
-        }
-    }
-}
-
 /// `prod/values.yaml` for `deploy/prod/values.yaml`. A baseline must not depend on the directory in
 /// which fctl runs, so a name such as `values-prod.yaml` stands alone.
-fn short_name(values_file: &str) -> String {
+pub(super) fn short_name(values_file: &str) -> String {
     let name = file_name(values_file);
     let directory = if is_kustomization(Path::new(name)) {
         overlay_name(Path::new(values_file))

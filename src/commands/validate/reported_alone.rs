@@ -6,8 +6,8 @@ use std::collections::HashSet;
 #[derive(Default)]
 pub(super) struct ReportedAlone {
     lines: HashSet<RuleInLine>,
-    /// The rule and the option of each finding that can stand at a ConfigMap or at its pods.
-    movable: HashSet<(&'static str, Option<String>)>,
+    /// The rule, option and file of each finding that can stand at a ConfigMap or at its pods.
+    movable: HashSet<(&'static str, Option<String>, String)>,
 }
 
 #[derive(PartialEq, Eq, Hash)]
@@ -37,20 +37,26 @@ impl ReportedAlone {
             return;
         }
 
-        self.lines.extend(RuleInLine::of(finding, files));
+        let place = RuleInLine::of(finding, files);
         if !is_one_object || finding.site.span().is_none() {
-            self.movable.insert((finding.rule, finding.key.clone()));
+            let file = place.as_ref().map(|place| place.file.clone());
+            self.movable
+                .insert((finding.rule, finding.key.clone(), file.unwrap_or_default()));
         }
+        self.lines.extend(place);
     }
 
     pub(super) fn has_line_of(&self, finding: &Diagnostic, files: &[File]) -> bool {
         RuleInLine::of(finding, files).is_some_and(|place| self.lines.contains(&place))
     }
 
-    /// True if a finding of a built overlay is probably one of these at another place.
-    pub(super) fn has_moved(&self, finding: &Diagnostic) -> bool {
-        self.movable.iter().any(|(rule, key)| {
-            *rule == finding.rule && (*key == finding.key || key.is_none() || finding.key.is_none())
+    /// True if a finding of a built overlay is probably one of these at another place. If it stands
+    /// in a `patch`, no other file alone can have shown it.
+    pub(super) fn has_moved(&self, finding: &Diagnostic, patch: Option<&str>) -> bool {
+        self.movable.iter().any(|(rule, key, file)| {
+            patch.is_none_or(|patch| patch == file)
+                && *rule == finding.rule
+                && (*key == finding.key || key.is_none() || finding.key.is_none())
         })
     }
 }

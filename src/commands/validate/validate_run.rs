@@ -1,6 +1,7 @@
 //! The files and settings of one run of `fctl validate`.
 
 use super::baseline::Baseline;
+use super::known_findings::ReleaseFinding;
 use super::reported_alone::ReportedAlone;
 use crate::cli::Validate;
 use crate::cli::shared::FailOn;
@@ -12,7 +13,7 @@ use crate::io::{Beside, ConfigFile};
 use crate::report::{Format, Severity, Style};
 use crate::rules::Selection;
 use crate::rules::list::RULES;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::path::PathBuf;
 
 /// With more files, or more findings in one file, the text report does not quote the lines of each
@@ -53,6 +54,8 @@ pub(super) struct ValidateRun<'a> {
     /// For each configuration that disagrees with others, by its title, what they say. Empty in the
     /// first pass.
     pub(super) conflicts: BTreeMap<String, Vec<ClusterIdentity>>,
+    /// For each finding of several releases, their files. Empty in the first pass.
+    pub(super) releases_by_finding: HashMap<ReleaseFinding, Vec<String>>,
     /// The format in which findings are rendered: a short one if there are many files.
     pub(super) format: Format,
     /// The directory from which the service that reads the report looks for files.
@@ -60,6 +63,14 @@ pub(super) struct ValidateRun<'a> {
 }
 
 impl ValidateRun<'_> {
+    /// `None` for a file that the search has left out, for example because Git ignores it.
+    pub(super) fn searched_file(&self, name: &str) -> Option<&ConfigFile> {
+        self.files
+            .iter()
+            .map(|input| &input.file)
+            .find(|file| file.given == name)
+    }
+
     /// The rules for a configuration.
     ///
     /// `--select` replaces the selection of `fctl.toml`. A rule that either of the two ignores is

@@ -4,6 +4,7 @@
 use crate::config::Span;
 use crate::config::manifest::contains_any;
 use crate::config::yaml::document::{Document, Part, documents};
+use std::collections::HashSet;
 use std::path::Path;
 
 /// At most this many documents of a file, and items of a list, are read.
@@ -13,13 +14,12 @@ const MOST_ITEMS: usize = 100;
 const VALUE_FIELDS: [&str; 4] = ["values", "valuesContent", "valuesInline", "valuesObject"];
 
 /// These fields add values from elsewhere, or change the rendered objects.
-const OTHER_FIELDS: [&str; 9] = [
-    "additionalValuesFiles",
+const OTHER_FIELDS: [&str; 8] = [
     "fileParameters",
     "parameters",
+    "plugin",
     "postRenderers",
     "set",
-    "valueFiles",
     "valuesFile",
     "valuesFiles",
     "valuesFrom",
@@ -30,8 +30,17 @@ const OTHER_FIELDS: [&str; 9] = [
 pub struct InlineValues {
     /// All values, each set as a YAML text.
     pub texts: Vec<String>,
-    /// For each object that has all of its values in one place: that place, which can be empty.
-    pub releases: Vec<Span>,
+    /// The objects of which fctl knows all values.
+    pub releases: Vec<ObjectRelease>,
+}
+
+/// The values with which one object installs a chart.
+#[derive(Debug, Clone)]
+pub struct ObjectRelease {
+    /// Argo CD's `valueFiles`, from the top of the repository. Later ones win.
+    pub files: Vec<String>,
+    /// Where the object's own values stand, which win over the files. It can be empty.
+    pub place: Span,
 }
 
 /// `root` is the top of the repository, where the path of a chart in an object begins.
@@ -46,11 +55,8 @@ pub fn values_in_objects(
         let Some(object) = document.as_ref().ok().and_then(Document::root) else {
             continue;
         };
-        let body = &text[place.start..place.end];
-        let has_all_values = !contains_any(body, &["{{", "${", "helmCharts:", "plugin:"])
-            && !OTHER_FIELDS.iter().any(|key| {
-                body.contains(&format!(" {key}:")) || body.contains(&format!("{{{key}:"))
-            });
+        let has_only_known_fields = !contains_any(&text[place.start..place.end], &["{{", "${"])
+            && !has_other_fields(object);
 
         for (chart, settings) in installations(object) {
             let path = chart.trim_start_matches("./");
@@ -75,12 +81,63 @@ pub fn values_in_objects(
                 .extend(items(settings.get("parameters")).filter_map(parameter_text));
 
             // Another chart can have the same name, and other templates.
-            if has_all_values && root.join(path) == directory {
-                found.releases.extend(place_of_only_map(text, &maps));
+            if has_only_known_fields
+                && root.join(path) == directory
+                && let Some(place) = place_of_only_map(text, &maps)
+                && let Some(files) = value_files(object, settings, path)
+            {
+                found.releases.push(ObjectRelease { files, place });
             }
         }
     }
     found
+}
+
+fn has_other_fields(object: Part<'_>) -> bool {
+    let settings = installations(object)
+        .into_iter()
+        .map(|(_, settings)| settings);
+    let mut maps = settings
+        .chain(argo_sources(object))
+        .chain(object.at(&["spec", "chart", "spec"]));
+    object.get("helmCharts").is_some()
+        || maps.any(|map| OTHER_FIELDS.iter().any(|key| map.get(key).is_some()))
+}
+
+/// `None` if one of the files can be in another repository or revision than the chart.
+fn value_files(object: Part<'_>, settings: Part<'_>, chart_path: &str) -> Option<Vec<String>> {
+    let has_one_origin = || {
+        ["repoURL", "targetRevision"].iter().all(|key| {
+            let values: HashSet<_> = argo_sources(object)
+                .map(|source| source.get(key).and_then(Part::text))
+                .collect();
+            values.len() == 1
+        })
+    };
+
+    let paths = items(settings.get("valueFiles")).map(|item| {
+        let path = item.text()?;
+        match path.split_once('/') {
+            Some(("", rest)) => Some(rest.to_owned()),
+            Some((first, rest)) if first.starts_with('$') => {
+                has_one_origin().then(|| rest.to_owned())
+            }
+            _ => Some(format!("./{chart_path}/{path}")),
+        }
+    });
+    paths.collect()
+}
+
+/// An ApplicationSet has a template for its Applications.
+fn spec_of(object: Part<'_>) -> Option<Part<'_>> {
+    object
+        .at(&["spec", "template", "spec"])
+        .or(object.get("spec"))
+}
+
+fn argo_sources(object: Part<'_>) -> impl Iterator<Item = Part<'_>> {
+    let field = |key: &str| spec_of(object)?.get(key);
+    items(field("sources")).chain(field("source"))
 }
 
 /// The part of a file that is a YAML document with these values. `None` if there is no such part.
@@ -102,13 +159,9 @@ fn place_of_only_map(file: &str, maps: &[Part<'_>]) -> Option<Span> {
 fn installations(object: Part<'_>) -> Vec<(&str, Part<'_>)> {
     let of_kustomize = items(object.get("helmCharts")).map(|item| (item.get("name"), Some(item)));
 
-    // An ApplicationSet has a template for its Applications.
-    let spec = object
-        .at(&["spec", "template", "spec"])
-        .or(object.get("spec"));
+    let spec = spec_of(object);
     let field = |path: &[&str]| spec?.at(path);
-    let sources = items(field(&["sources"])).chain(field(&["source"]));
-    let of_argo = sources.map(|source| {
+    let of_argo = argo_sources(object).map(|source| {
         (
             source.get("path").or(source.get("chart")),
             source.get("helm").or(Some(source)),

@@ -46,9 +46,14 @@ impl Bounds {
         self.0.is_some()
     }
 
+    /// The searched directory as the user typed it.
+    pub(crate) fn root(&self) -> Option<&Path> {
+        Some(&self.0.as_ref()?.given)
+    }
+
     /// The part of a found path below the searched directory. `None` if the user named the file.
     pub(crate) fn below_root<'a>(&self, path: &'a Path) -> Option<&'a Path> {
-        path.strip_prefix(&self.0.as_ref()?.given).ok()
+        path.strip_prefix(self.root()?).ok()
     }
 
     /// The path after all links were followed. `None` if it does not exist.

@@ -18,7 +18,7 @@ pub const OUTER_VALUES: &str = "../../values.yaml";
 /// The path of the `Chart.yaml` of the chart around a subchart.
 pub const OUTER_CHART: &str = "../../Chart.yaml";
 
-/// Stands for the path of the file that `helm install --values` gets.
+/// Stands for the path of each file that `helm install --values` gets. The last one wins.
 pub const RELEASE_VALUES: &str = "../release.yaml";
 
 /// The version of the cluster that the templates see.
@@ -59,12 +59,12 @@ pub struct RenderedTemplate {
 }
 
 impl ChartFiles<'_> {
-    /// Uses only a part of the release's file as its values.
+    /// Uses only a part of the release's last file as its values.
     pub fn with_release_at(mut self, place: Option<Span>) -> Self {
         let release = self
             .files
             .iter_mut()
-            .find(|(path, _)| *path == RELEASE_VALUES);
+            .rfind(|(path, _)| *path == RELEASE_VALUES);
         if let (Some((_, file)), Some(place)) = (release, place) {
             *file = Span::new(file.start + place.start, file.start + place.end);
         }
@@ -212,8 +212,8 @@ impl ChartFiles<'_> {
         };
 
         let mut value = Value::map(Map::new())?;
-        let file = self.files.iter().find(|(known, _)| *known == path);
-        for (_, document) in file.iter().flat_map(|(_, file)| documents_in(text, *file)) {
+        let files = self.files.iter().filter(|(known, _)| *known == path);
+        for (_, document) in files.flat_map(|(_, file)| documents_in(text, *file)) {
             if let Some(root) = document.ok()?.root().filter(|root| root.is_map()) {
                 value = value.overlaid(&reader.read(root, 0)?)?;
             }
