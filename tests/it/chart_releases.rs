@@ -81,12 +81,11 @@ fn a_finding_in_a_template_names_each_release() {
         ("ibis/values-prod.yaml", "fast: true"),
     ];
     let found = concise("KY004", options, "fast: false", &files);
-    for name in ["dev", "prod"] {
-        assert!(
-            found.contains(&format!("error: with values-{name}.yaml, ")),
-            "{found}"
-        );
-    }
+    assert_eq!(found.matches("KY004").count(), 1, "{found}");
+    assert!(
+        found.contains("error: with values-dev.yaml or values-prod.yaml, "),
+        "{found}"
+    );
 }
 
 #[test]
