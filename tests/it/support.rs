@@ -197,7 +197,8 @@ pub(crate) fn files_below(dir: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// How many random cases a property is tried with: all of them in CI, a fifth at each `cargo test`.
+/// How many random cases a property is tried with: all of them in `tests/run hermetic`, else a
+/// fifth.
 pub(crate) fn cases(all: u32) -> u32 {
     match std::env::var_os("FCTL_TEST_ALL") {
         Some(_) => all,
