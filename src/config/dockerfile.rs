@@ -364,7 +364,8 @@ impl Stage {
         match instruction {
             "COPY" | "ADD" => self.read_copy(rest),
             "WORKDIR" => {
-                let directory = self.absolute(&filled_in(rest, &self.variables));
+                let directory =
+                    self.absolute(filled_in(rest, &self.variables).trim_matches(['"', '\'']));
                 self.add_step(format!("cd {directory}"));
                 self.image.directory = directory;
             }

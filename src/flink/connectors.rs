@@ -4,13 +4,15 @@
 use crate::config::manifest::{JobNeed, contains_any};
 
 /// The value of `'connector'`, and a part of the name of each jar that has this connector.
-pub const SEPARATE_CONNECTORS: [(&str, &str); 6] = [
+pub const SEPARATE_CONNECTORS: [(&str, &str); 8] = [
     ("kafka", "connector-kafka"),
     ("upsert-kafka", "connector-kafka"),
     ("jdbc", "connector-jdbc"),
     ("elasticsearch-7", "connector-elasticsearch"),
+    ("mongodb-cdc", "connector-mongodb-cdc"),
     ("mysql-cdc", "connector-mysql-cdc"),
     ("postgres-cdc", "connector-postgres-cdc"),
+    ("sqlserver-cdc", "connector-sqlserver-cdc"),
 ];
 
 /// True if a text in lower case names a jar, an artifact or a variable that can meet the need.

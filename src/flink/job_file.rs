@@ -1,7 +1,9 @@
 //! Checks a file with a job, in Python or in SQL.
 
 pub use super::sql::QueryText;
-use super::sql::{SqlStatement, SqlToken, flink_statements, syntax_faults, tokens, unread_table};
+use super::sql::{
+    SqlStatement, SqlToken, flink_statements, public_passwords, syntax_faults, tokens, unread_table,
+};
 use super::{Version, pyflink};
 use crate::config::Span;
 use crate::config::manifest::{ContainerFault, FaultKind, SqlFault, merge_same};
@@ -50,11 +52,15 @@ impl JobLanguage {
 
         let parts = self.sql_parts(text);
         let unread = unread_table(text, &parts).map(|place| (place, SqlFault::UnreadTable));
-        let of_sql = syntax_faults(&flink_statements(&parts), versions)
+        let statements = flink_statements(&parts);
+        let of_sql = syntax_faults(&statements, versions)
             .into_iter()
             .chain(unread)
             .map(|(place, fault)| ContainerFault::new(FaultKind::Sql(fault), place));
-        merge_same(of_python.chain(of_sql).collect())
+        let passwords = public_passwords(&statements)
+            .into_iter()
+            .map(|(place, secret)| ContainerFault::new(FaultKind::SecretVariable(secret), place));
+        merge_same(of_python.chain(of_sql).chain(passwords).collect())
     }
 
     /// The sorted places that a report hides. Of SQL, it shows only the names and signs in the

@@ -273,8 +273,9 @@ pub struct Target {
     /// True if the configuration only changes another one, which may set what is missing here.
     pub is_part: bool,
     pub completeness: Completeness,
-    /// Where the configuration stands in the values of a chart, if no template of the chart reads it.
-    pub unread_values: Option<UnreadValues>,
+    /// The configuration, or single options of it, if they are values that no template of their
+    /// chart reads.
+    pub unread_values: Vec<UnreadValues>,
     /// The Kubernetes object that contains the configuration.
     pub object: Option<Arc<Object>>,
     /// What the manifest or compose file starts with the configuration.

@@ -12,6 +12,7 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 `flinkConfiguration` in the values of a chart, if the chart is on this machine. One of its templates must read that place.
 The same holds for options in a map with another name, unless the chart uses `.Files` or the values have an alias.
+Until the options are moved, fctl checks such a map only for secrets.
 
 ## Why it matters
 Helm accepts any value. What no template reads is lost without a message: Flink runs with its defaults, for example without high
@@ -36,7 +37,7 @@ All. Helm decides it before Flink starts.",
 };
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    let Some(unread) = &subject.target.unread_values else {
+    let Some((unread, others)) = subject.target.unread_values.split_first() else {
         return;
     };
 
@@ -50,12 +51,15 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     };
     findings
         .at(Severity::Warning, unread.key, message)
+        .also(others.iter().map(|other| other.key), "not read either")
         .help(help);
 }
 
 /// Removes what other rules say about options that have no effect. Secrets are still in the file.
+///
+/// If a template reads other keys of the same map, these are settings of the chart, and no options.
 pub(super) fn silence(subject: &Subject<'_>, findings: &mut Vec<Diagnostic>) {
-    if subject.target.unread_values.is_some() {
+    if !subject.target.unread_values.is_empty() {
         findings.retain(|finding| [RULE.id, "KY006"].contains(&finding.rule));
     }
 }

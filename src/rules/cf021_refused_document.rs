@@ -20,6 +20,9 @@ writes itself, unless an empty value beside it can be the cause. It also reports
 project defines, if the chart has no dependencies, and a hyphen that Helm refuses: `.Values.task-slots`, `{{ end-}}`.
 Helm also refuses a variable that its template does not declare, such as `{{ $labels.pod }}` in an alert for Prometheus.
 
+Helm fails at `.Values.metrics.port` if the values have no `metrics`. This is a warning, because users can pass values of their
+own. The rule reports it only in a Git repository in which no file has that name as a key.
+
 Other templates are left out: another program turns them into YAML. So is a file that is invalid at a placeholder such as
 `{ ACCOUNT ID }`.
 
@@ -79,6 +82,15 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 ),
                 "correct the name; if the text is for Prometheus, put each action between backticks: {{`{{ $value }}`}}",
             ),
+            FaultKind::MissingValues { path } => {
+                let message = format!(
+                    "values.yaml has no `{path}`: Helm refuses the chart with its default values"
+                );
+                findings
+                    .at(Severity::Warning, fault.place, message)
+                    .help("add this map to values.yaml, with each key that the templates read");
+                continue;
+            }
             FaultKind::HyphenInTemplate => {
                 report_hyphen(subject, findings, fault.place);
                 continue;

@@ -67,6 +67,7 @@ impl DeployFile {
         let mut starts = self
             .text
             .match_indices(name)
+            .filter(|(at, _)| !continues_name(&self.text[at + name.len()..]))
             .map(|(at, _)| self.text[..at].trim_end_matches(MARKS));
         // A `#` or `@` as the delimiter was removed with the marks.
         self.text.contains("sed ")
@@ -79,7 +80,7 @@ impl DeployFile {
 
     fn replaces_with_python(&self, name: &str) -> bool {
         let mut arguments = self.text.split(".replace(").skip(1);
-        arguments.any(|rest| rest.trim_start_matches(MARKS).starts_with(name))
+        arguments.any(|rest| first_name(rest) == name)
     }
 
     fn appends_to(&self, file: &str) -> bool {
@@ -221,14 +222,21 @@ fn placeholder_name(subject: &Subject<'_>, finding: &Diagnostic) -> Option<(Stri
         .span()
         .filter(|_| RULES.contains(&finding.rule))?;
     let value = subject.source.text.get(place.start..)?;
-    let mut words = value
+    let name = first_name(value);
+    let is_variable = value.trim_start_matches(['"', '\'']).starts_with('$');
+    let is_placeholder = name.starts_with(char::is_uppercase) && !name.contains(char::is_lowercase);
+    is_placeholder.then(|| (name.to_owned(), is_variable))
+}
+
+/// False for the `b` that is left of sed's `\b`.
+fn continues_name(rest: &str) -> bool {
+    rest.starts_with(|c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_')
+}
+
+/// `STORE` for a text that begins with `"<STORE>/ha"`.
+fn first_name(text: &str) -> &str {
+    let mut words = text
         .trim_start_matches(MARKS)
         .split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
-    let name = words.next().filter(|name| {
-        name.starts_with(char::is_uppercase) && !name.contains(char::is_lowercase)
-    })?;
-    Some((
-        name.to_owned(),
-        value.trim_start_matches(['"', '\'']).starts_with('$'),
-    ))
+    words.next().unwrap_or("")
 }

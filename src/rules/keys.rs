@@ -301,13 +301,13 @@ pub(super) fn strategy_lines_text(version: Version) -> String {
     }
 }
 
-/// The name of an option for an advice. If the version is only assumed, it is the name that older
-/// versions know, too.
+/// The name of an option for an advice. If a process can have an older Flink version, it is the
+/// name that older versions know, too.
 pub(super) fn advised_name(subject: &Subject<'_>, names: RenamedOption) -> &'static str {
     let [_, old_name] = names;
     let version = subject.version();
     let is_still_read = !catalogue::options_with_fallback(old_name, version).is_empty();
-    if is_still_read && !subject.is_release_sure() {
+    if is_still_read && !subject.has_one_version() {
         old_name
     } else {
         options::key_in(names, version)

@@ -65,7 +65,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .first()
             .and_then(|spec| first_version_with_old_name(spec, &entry.key));
         let needs_version =
-            first_version.filter(|first| !subject.is_release_sure() && *first > Version::V1_12);
+            first_version.filter(|first| !subject.has_one_version() && *first > Version::V1_12);
         let edits = match current_options.as_slice() {
             [one] => rename(subject, entry, one.key),
             _ => Vec::new(),
@@ -91,7 +91,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .help(format!("write {}{condition}", names.join(" or ")))
             .fix(
                 format!("write {}", names.join(" or ")),
-                subject.is_release_sure(),
+                subject.has_one_version(),
                 edits,
             );
     }

@@ -166,7 +166,7 @@ fn check_number(
     } else {
         finding.fix(
             format!("write `{number} {unit}`"),
-            subject.is_release_sure(),
+            subject.has_one_version(),
             edits(subject, entry, &format!(" {unit}")),
         );
     }

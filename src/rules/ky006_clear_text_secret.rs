@@ -30,7 +30,8 @@ other values: `-D...Password=...` among JVM options, and `user:password@` in a U
 one finding. fctl never shows the values, in any output.
 
 The variables of Flink's containers count, too, if their values look generated: those in the file itself, and those in an
-`env_file` that Git tracks.
+`env_file` that Git tracks. So does the password of a table in a `.sql` file or a job for PyFlink, if its server has a public
+address, and the password has eight or more characters, with letters and digits. fctl does not search Java for secrets.
 
 Templates such as `${SECRET}`, paths and example texts such as `your-secret-key` are not reported, and neither is the id of an
 access key (`s3.access-key`), which is useless without its secret key. These are an info: a usual password of test servers

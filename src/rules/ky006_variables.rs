@@ -1,4 +1,4 @@
-//! KY006 for the variables of containers.
+//! KY006 for the variables of containers, and the options of tables in SQL.
 
 use super::ky006_example_secrets::{is_example_text, is_of_own_server, is_test_password};
 use super::{Findings, Subject};
@@ -16,6 +16,10 @@ pub(super) fn report_secret_variables(subject: &Subject<'_>, findings: &mut Find
         }
 
         let (place_text, advice) = match (&secret.env_file, &subject.target.object) {
+            _ if subject.target.started.is_code => (
+                String::new(),
+                "let the job or its script take the value from an environment variable",
+            ),
             (Some(path), _) => (
                 format!(" in {path}"),
                 "remove the file from the repository, and add it to `.gitignore`",

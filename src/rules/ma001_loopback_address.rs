@@ -119,6 +119,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         };
         let help = match key {
             HOST | "rest.address" => "remove it: each process then finds its own address",
+            RPC_ADDRESS if is_in_container && subject.target.started.job_manager_count() > 1 => {
+                "set it to the host of the JobManager; if several clusters run at once, first give each cluster a configuration of its own"
+            }
             RPC_ADDRESS => "set it to the host of the JobManager",
             "rest.bind-address" => {
                 "write `0.0.0.0`, unless a proxy on this host serves the clients: the REST API asks for no password"

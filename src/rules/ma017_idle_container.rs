@@ -26,7 +26,7 @@ The commands of containers with an image of the Flink project, and of services w
 - A script that a compose file mounts and starts, but that the Git repository does not have.
 - A script of the project that a service starts, and that is not executable or has the line ends of Windows. This is a
   warning, because the file can differ on another machine. The rule is silent if the Dockerfile, the README or a script
-  beside or above the compose file calls `chmod` or `dos2unix` for it.
+  beside or above the compose file can call `chmod` or `dos2unix` for it.
 - A service with a command such as `jobmanager`, whose entry point only runs `tail -f /dev/null` or `sleep infinity`. This is a
   warning, because people can start Flink in the container later.
 - `apt-get` in the `command` of a compose file. From Flink 1.13 on, the start script runs each command as the user `flink`.

@@ -14,7 +14,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 The `livenessProbe`, `startupProbe` and `readinessProbe` of containers with Flink:
 
-- Port 6122 of a TaskManager is only open if `taskmanager.rpc.port` is set. By default, the port is random.
+- A TaskManager opens port 6122 only if `taskmanager.rpc.port` names it, and 6121 only if `taskmanager.data.port` does. By default,
+  both ports are random.
 - With ZooKeeper, the JobManager uses `high-availability.jobmanager.port` instead of `jobmanager.rpc.port`. This is
   random, too.
 - A TaskManager does not open port 8081 of the web UI. In a FlinkDeployment, it gets the probes of `spec.podTemplate`.
@@ -23,7 +24,7 @@ The `livenessProbe`, `startupProbe` and `readinessProbe` of containers with Flin
 
 If several kinds of probes ask the same closed port, only one kind is reported.
 
-In the templates of a Helm chart, only port 6122 is checked, with the chart's default values.
+A Helm chart is checked with its default values.
 
 ## Why it matters
 Kubernetes kills a container whose `livenessProbe` or `startupProbe` fails, with all tasks that it runs. With a failing
@@ -148,6 +149,10 @@ fn report(findings: &mut Findings<'_>, place: Span, probe: &str, port: u64, reas
         ClosedPort::RandomTaskManagerPort => (
             "the port of the TaskManager is random",
             format!("set `taskmanager.rpc.port: {port}`"),
+        ),
+        ClosedPort::RandomDataPort => (
+            "the data port of the TaskManager is random",
+            format!("set `taskmanager.data.port: {port}`"),
         ),
         ClosedPort::RandomJobManagerPort => (
             "with ZooKeeper, the port of the JobManager is random",

@@ -34,6 +34,9 @@ Compose files that start Flink:
 - The Dockerfile copies another missing file, such as a jar or one that Git ignores, and nothing says where the file comes from.
   This is a warning: the build works for those who have the file. A file in Git's index does not count as missing.
   A job that only loads a jar does not say where the jar comes from.
+- `build` names the Dockerfile itself, and not its directory.
+- The Git repository lacks the `env_file` of a service with Flink. This is a warning. The rule is silent if Git ignores the file, or
+  if a template, a page or a script says how to get it.
 - A Dockerfile has no `FROM`, has `|| true` in a `COPY`, or adds the user or group `flink` to Flink's image, which has both.
 - A Dockerfile calls pip in Flink's image, which has no Python, and no earlier command can have installed it.
 - A Dockerfile installs `pyflink` instead of `apache-flink`, also through a file with requirements. This is a warning if
@@ -96,6 +99,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             // `flink run` brings a PyFlink of its own, and pip can compile some versions.
             Refusal::SharedPort { .. }
             | Refusal::MissingServicesKey
+            | Refusal::MissingEnvFile { .. }
             | Refusal::ScaledName { .. }
             | Refusal::Image(
                 ImageFault::OtherPyflink
@@ -160,6 +164,10 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
         Refusal::ScaledName { script } => (
             format!("{script} scales this service, but only one container can have this name: no further TaskManager starts"),
             "delete `container_name`, the options that use this name, and the service's fixed ports on the host".to_owned(),
+        ),
+        Refusal::MissingEnvFile { path } => (
+            format!("{path} is not in the repository: Docker Compose refuses to start this service"),
+            "commit the file unless it has secrets, or describe it in the README; or remove it from `env_file`".to_owned(),
         ),
         Refusal::BlankBehindName => (
             "a blank stands in front of the `=`: Docker Compose 5 refuses the file"

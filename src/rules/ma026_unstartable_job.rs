@@ -30,6 +30,7 @@ a page beside the file submits with `docker exec`:
 - The file behind `-py` or `sql-client.sh -f` must exist, if it is in a mounted directory of the Git repository. So must
   a `.py` or `.sql` file that is mounted by itself, and a mounted jar if the repository neither builds nor downloads jars.
   `flink run` needs `-py` in front of a file with Python, and `-c` in front of a class.
+- `./bin/flink` and `bin/sql-client.sh` are not found if the Dockerfile sets another `WORKDIR` than `/opt/flink`.
 - The module of a mounted `target` must exist, if Maven builds the submitted jar in another directory and no other line names the module.
 - With `standalone-job`, the TaskManagers need the jars in `usrlib`, too. The JobManager does not send them.
 - A jar in `add_jars` or `pipeline.jars` of a job for PyFlink must exist. The rule reports it if the Dockerfile downloads that
@@ -173,6 +174,14 @@ fn missing_part_message_and_help(fault: &FaultKind) -> Option<(String, String)> 
                 "{script} calls `flink run` in this container without `-c`: Flink opens the class as a jar, and the job never starts"
             ),
             format!("in {script}, write `-c` in front of the class"),
+        ),
+        FaultKind::Job(JobFault::RelativeClient { script, name }) => (
+            format!(
+                "{script} starts `bin/{name}` in this container, but its Dockerfile has another `WORKDIR` than /opt/flink: the program is not found"
+            ),
+            format!(
+                "in {script}, write `/opt/flink/bin/{name}`; other relative paths in the command also begin at the `WORKDIR`"
+            ),
         ),
         FaultKind::Job(JobFault::MovedModule { volume, build_file }) => (
             format!(

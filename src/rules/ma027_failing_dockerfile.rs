@@ -52,6 +52,7 @@ The last stage of each Dockerfile that you name, or that `--recursive` finds:
 
 In the stages from which the image copies files, the rule checks the base, the downloads and the servers of apt and yum.
 If each build of the repository names a stage with `--target`, a search checks the last named stage, and not the last one of the file.
+A `docker build` that fctl cannot read, anywhere in the repository, counts as a build of the last stage.
 The script of `RUN <<EOF` counts, unless it defines a function or has a heredoc of its own.
 
 The rule does not check a Dockerfile with `{{`, or with an `ARG` that has no default. A search also leaves out names such as
@@ -277,6 +278,10 @@ pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (Stri
             format!("the directory {directory} does not exist: {program} cannot build the image"),
             "name the directory with the Dockerfile".to_owned(),
         ),
+        ImageFault::FileAsContext { path } => (
+            format!("{path} is a file, and not a directory: {program} cannot build the image"),
+            "below `build`, name the directory in `context`, and the file in `dockerfile`".to_owned(),
+        ),
         ImageFault::MissingDockerfile { path, similar_name } => (
             format!("{path} does not exist: {program} cannot build the image"),
             missing_dockerfile_text(similar_name.as_deref()),
@@ -318,13 +323,27 @@ pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (Stri
             "the Dockerfile installs `pyflink`, which is another project on PyPI: Python does not get PyFlink".to_owned(),
             PYFLINK_HELP.to_owned(),
         ),
-        ImageFault::UnsupportedPython { release: (major, minor), python, supported: (oldest, newest) } => (
-            format!("the Dockerfile installs PyFlink {major}.{minor} for Python 3.{python}, and PyPI has no wheel for that: pip usually fails"),
-            format!("install Python 3.{oldest} to 3.{newest}, or use a version of Flink and `apache-flink` that supports Python 3.{python}"),
-        ),
+        ImageFault::UnsupportedPython { release, python, supported } => unsupported_python_texts(*release, *python, *supported),
         ImageFault::UnpublishedTag { image, part } => unpublished_texts(image, format!("remove -{part} from the tag, or use a Flink version that supports it")),
         ImageFault::UnpublishedRelease { image, last } => unpublished_texts(image, format!("use {last}, the last release of this Flink version")),
     }
+}
+
+/// The message and the help. `python` and `supported` are minor versions of Python 3.
+fn unsupported_python_texts(
+    release: (u32, u32),
+    python: u32,
+    supported: (u32, u32),
+) -> (String, String) {
+    let ((major, minor), (oldest, newest)) = (release, supported);
+    (
+        format!(
+            "the Dockerfile installs PyFlink {major}.{minor} for Python 3.{python}, and PyPI has no wheel for that: pip usually fails"
+        ),
+        format!(
+            "install Python 3.{oldest} to 3.{newest}, or use a version of Flink and `apache-flink` that supports Python 3.{python}"
+        ),
+    )
 }
 
 /// The message for an image that does not exist, and `help`.

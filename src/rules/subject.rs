@@ -70,6 +70,12 @@ impl Subject<'_> {
         self.target.version_how != FactSource::Assumed
     }
 
+    /// True if the Flink version is known, and no container gets the configuration with another
+    /// one. Only then is an edit safe that not all versions understand.
+    pub fn has_one_version(&self) -> bool {
+        self.is_release_sure() && !self.target.started.has_other_version
+    }
+
     /// The FlinkDeployment or FlinkBlueGreenDeployment that contains this configuration. Other objects
     /// of the Flink Kubernetes operator, such as a FlinkSessionJob, do not describe their cluster.
     pub fn flink_deployment(&self) -> Option<&Object> {

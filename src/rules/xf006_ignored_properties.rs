@@ -1,10 +1,12 @@
 //! XF006: variables of a container that do not reach Flink.
 
+use super::keys::advised_name;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Origin;
 use crate::config::manifest::{
     ConfigSource, EarlyTimeout, FaultKind, OptionPlace, PodFault, WorkloadFault,
 };
+use crate::flink::options::{HA_MODE, HA_MODE_OLD};
 use crate::report::Severity;
 use crate::words::{self, counted};
 
@@ -24,7 +26,7 @@ pub(super) static RULE: Rule = Rule {
   that it names. Other findings about these options are at most infos.
 - Services whose Dockerfile only unpacks Flink's archive. No script in it reads `FLINK_PROPERTIES` or `JOB_MANAGER_RPC_ADDRESS`.
 - Variables that should set an option, but that no script of these images reads: `FLINK_CONF_FILE`,
-  `TASK_MANAGER_HEAP_SIZE`, or `taskmanager.numberOfTaskSlots` as a variable of its own.
+  `TASK_MANAGER_HEAP_SIZE`, `HIGH_AVAILABILITY`, or `taskmanager.numberOfTaskSlots` as a variable of its own.
 - A service that lists `FLINK_PROPERTIES` several times. Docker Compose keeps only the last.
 - `-Xmx` in `JAVA_OPTS`, which no script reads, or in `JVM_ARGS`, behind which the scripts add their own `-Xmx`.
 - A restart strategy that only the TaskManagers of a compose file have.
@@ -62,7 +64,7 @@ All.",
 };
 
 /// ``set `taskmanager.numberOfTaskSlots` in FLINK_PROPERTIES``
-fn right_place_text(option: &str, place: &OptionPlace) -> String {
+fn right_place_text(subject: &Subject<'_>, option: &str, place: &OptionPlace) -> String {
     let place_name = match place {
         OptionPlace::Variable => "FLINK_PROPERTIES".to_owned(),
         OptionPlace::ConfigMap(name) => format!("the ConfigMap `{name}`"),
@@ -72,6 +74,9 @@ fn right_place_text(option: &str, place: &OptionPlace) -> String {
         format!("write the options into {place_name}, without quotes around the values")
     } else if option.is_empty() {
         format!("write the options into {place_name}")
+    } else if option == HA_MODE_OLD {
+        let option = advised_name(subject, [HA_MODE, HA_MODE_OLD]);
+        format!("set `{option}` and the other options for high availability in {place_name}")
     } else if option.contains(".memory.") {
         format!(
             "set `{option}` in {place_name}, and validate again: Flink does not start with a size that is too small"
@@ -84,7 +89,7 @@ fn right_place_text(option: &str, place: &OptionPlace) -> String {
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         let Some(VariableMessage { message, help }) =
-            variable_message(&fault.kind).or_else(|| repeated_message(&fault.kind))
+            variable_message(subject, &fault.kind).or_else(|| repeated_message(&fault.kind))
         else {
             continue;
         };
@@ -110,7 +115,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     } else {
         (
             "FLINK_PROPERTIES has no effect: the start script cannot write into the files of a ConfigMap",
-            "write these options into the ConfigMap",
+            if subject.target.started.shares_config_map {
+                "write these options into the ConfigMap; if its JobManagers belong to different clusters, first give each cluster a ConfigMap of its own"
+            } else {
+                "write these options into the ConfigMap"
+            },
         )
     };
     findings.entry(Severity::Warning, entry, message).help(help);
@@ -129,7 +138,7 @@ fn repeated_message(fault: &FaultKind) -> Option<VariableMessage> {
 }
 
 /// `None` for a fault that is not about a variable without effect.
-fn variable_message(fault: &FaultKind) -> Option<VariableMessage> {
+fn variable_message(subject: &Subject<'_>, fault: &FaultKind) -> Option<VariableMessage> {
     let (message, help) = match fault {
         FaultKind::SkippedVariable { variable, script } => (
             format!(
@@ -153,7 +162,7 @@ fn variable_message(fault: &FaultKind) -> Option<VariableMessage> {
                     counted(*others, "other variable")
                 ),
             },
-            right_place_text(if *others == 0 { option } else { "" }, place),
+            right_place_text(subject, if *others == 0 { option } else { "" }, place),
         ),
         FaultKind::OptionAsVariable {
             option,

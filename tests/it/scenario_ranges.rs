@@ -28,7 +28,7 @@ fn target(version: Version, deployment: Deployment, distribution: Distribution) 
         unread: Vec::new(),
         is_part: false,
         completeness: Completeness::Complete,
-        unread_values: None,
+        unread_values: Vec::new(),
         object: None,
         started: fctl::config::manifest::StartedProcesses::default(),
         java: None,

@@ -104,7 +104,7 @@ pub(super) fn build_target(
         unread: Vec::new(),
         is_part: false,
         completeness: Completeness::default(),
-        unread_values: None,
+        unread_values: Vec::new(),
         object: None,
         started: StartedProcesses::default(),
         java: None,

@@ -305,14 +305,13 @@ pub(super) fn add_unread_values(
     }
 
     for loaded in configs.iter_mut().flatten() {
-        let mut starts = loaded
-            .config
-            .entries
-            .iter()
-            .map(|entry| entry.key_span.start);
-        loaded.target.unread_values = starts.find_map(|start| {
+        let entries = loaded.config.entries.iter();
+        let unread = entries.filter_map(|entry| {
+            let start = entry.key_span.start;
             let (_, unread) = unread_by_start.range(..=start).next_back()?;
             (start < unread.options.end).then(|| unread.clone())
         });
+        loaded.target.unread_values = unread.collect();
+        loaded.target.unread_values.dedup();
     }
 }

@@ -2,7 +2,7 @@
 
 use super::client_version::other_client_version;
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::env_file::published_secret;
+use super::env_file::{missing_env_file, published_secret};
 use super::failing_build::{check_builds, other_version};
 use super::file_text::FileText;
 use super::files_around::{
@@ -18,7 +18,7 @@ use super::job_code::JobCode;
 use super::job_directory::job_directory_fault;
 use super::listed_file::is_listed;
 use super::missing_jars::missing_jar;
-use super::missing_paths::{is_missing_context, is_missing_file};
+use super::missing_paths::{is_file_beside, is_missing_context, is_missing_file};
 use super::own_start::own_start_fault;
 use super::project_files::root_above;
 use super::readers::find_service;
@@ -35,8 +35,8 @@ use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
 use crate::config::manifest::{
     ConfigSource, ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault,
-    ImageMaker, JAVA_TMP, JobFault, Manifest, Refusal, Role, contains_any, file_name, merge_same,
-    names_of_size,
+    ImageMaker, JAVA_TMP, JobFault, Manifest, Refusal, Role, contains_any, equivalent_options,
+    file_name, merge_same,
 };
 use crate::flink::Version;
 use crate::flink::options::INTERVAL;
@@ -250,7 +250,10 @@ const fn can_be_overridden(kind: &FaultKind) -> bool {
         kind,
         FaultKind::NoAddress { service: Some(_) }
             | FaultKind::RefusedFile(
-                Refusal::WrongType { .. } | Refusal::SharedPort { .. } | Refusal::ScaledName { .. },
+                Refusal::WrongType { .. }
+                    | Refusal::MissingEnvFile { .. }
+                    | Refusal::SharedPort { .. }
+                    | Refusal::ScaledName { .. },
             )
             | FaultKind::NameOnHost { .. }
             | FaultKind::NoJobJar
@@ -302,7 +305,15 @@ fn may_give_interval(file: &ConfigFile, path: &Path) -> bool {
 /// Replaces an unchecked fault by what the files of the repository show. `None` if they show nothing.
 fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Option<()> {
     match &fault.kind {
-        FaultKind::UncheckedEnvFile { path } => fault.kind = published_secret(file, path)?,
+        FaultKind::UncheckedEnvFile { path } => {
+            fault.kind = published_secret(file, path).or_else(|| missing_env_file(file, path))?;
+        }
+        FaultKind::RefusedFile(Refusal::Image(ImageFault::MissingContext { directory }))
+            if is_file_beside(file, directory) =>
+        {
+            let path = directory.clone();
+            fault.kind = ImageFault::FileAsContext { path }.into();
+        }
         FaultKind::UncheckedJobCode { service } => fault.kind = job_directory_fault(file, service)?,
         FaultKind::UncheckedService { service } => {
             fault.kind = other_version(file, service)
@@ -396,7 +407,7 @@ fn repeats_file(file: &ConfigFile, path: &Path, fault: &ContainerFault) -> bool 
             .version()
             .map_or(Version::V1_20, |(version, _)| version);
         let service_file = ServiceFile::of(file, &container.service, version);
-        let names = names_of_size(option);
+        let names = equivalent_options(option);
         service_file.is_some_and(|file| names.iter().any(|name| file.sets(name, value)))
     })
 }

@@ -6,7 +6,7 @@ use super::containers::{DescribedContainer, config_names};
 use super::embedded_version::{RunningImage, choose, first_newer_version};
 use super::env_file;
 use super::project_image::base_image;
-use super::readers::{find_service, has_old_file};
+use super::readers::{find_service, has_old_file, shares_with_other_version};
 use super::service_file::ServiceFile;
 use crate::advice::Advice;
 use crate::cli::shared::TargetArgs;
@@ -33,9 +33,11 @@ pub(super) fn assess(
     args: &TargetArgs,
     options: LoadOptions,
 ) -> Vec<Result<LoadedConfig, Error>> {
+    let services = manifest.inner.iter().filter_map(EmbeddedConfig::service);
     let file_parts = FileParts {
         source,
         whole_file: report_file(source, &manifest),
+        configured_services: services.map(str::to_owned).collect(),
         common_image: manifest.image,
         file,
         args,
@@ -68,6 +70,9 @@ pub(super) fn assess(
 struct FileParts<'a> {
     source: &'a Source,
     whole_file: File,
+    /// The services that have a text of their own in `FLINK_PROPERTIES`, or are the first to use
+    /// one.
+    configured_services: HashSet<String>,
     /// The image of all containers, if they have the same one.
     common_image: Option<ImageVersion>,
     file: &'a ConfigFile,
@@ -101,6 +106,8 @@ impl FileParts<'_> {
         if let Some(service) = service {
             let version = choice.version;
             add_service_file(&service, &mut inner.started, &mut config, file, version);
+            inner.started.has_other_version =
+                shares_with_other_version(file, &service, &self.configured_services);
         }
         overlay(&mut config, args);
 

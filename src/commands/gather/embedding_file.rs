@@ -34,7 +34,9 @@ pub(super) fn read(
     options: LoadOptions,
 ) -> Result<Option<LoadedConfigs>, Error> {
     if let Some((configs, operator_defaults)) = rendered_chart::load(text, args, options) {
-        return Ok(Some(complete_rendered(text, configs, operator_defaults)));
+        let mut configs = complete_rendered(text, configs, operator_defaults);
+        configs.extend(refusal_of_rendered(text, args, options));
+        return Ok(Some(configs));
     }
 
     let encoding = Encoding::of(text.bytes);
@@ -143,6 +145,22 @@ pub(super) fn read_releases(
         }
     }
     all
+}
+
+/// Reports a template that fctl can render, although Helm refuses it.
+fn refusal_of_rendered(
+    text: &FileText<'_>,
+    args: &TargetArgs,
+    options: LoadOptions,
+) -> LoadedConfigs {
+    let Some(fault) = refused_chart::find_fault(text, options) else {
+        return Vec::new();
+    };
+
+    let source = Source::new(text.name.as_str(), decoded_text(text.bytes));
+    let mut manifest = Manifest::default();
+    manifest.report_refused_template(fault, &source.text);
+    embedded::assess(&source, manifest, text.file, args, options)
 }
 
 fn complete_rendered(

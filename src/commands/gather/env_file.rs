@@ -1,15 +1,20 @@
-//! Reads the configuration and the secrets in a file with environment variables that a compose file names.
+//! Reads and checks a file with environment variables that a compose file names.
 
 use super::assessed::{LoadOptions, LoadedConfig, build_target, overlay};
-use super::containers::read_text;
+use super::containers::{normalized, read_text};
 use super::embedded_version::{choose_for_part, image_version};
-use super::project_files::{is_tracked, repository_root};
+use super::missing_paths::is_missing_file;
+use super::project_files::{ProjectFiles, is_tracked, repository_root};
+use super::repository_lines::may_have_line;
 use crate::cli::shared::TargetArgs;
-use crate::config::manifest::{EnvFile, FaultKind, Form, first_secret, read_env_file};
+use crate::config::manifest::{
+    EnvFile, FaultKind, Form, Refusal, file_name, first_secret, read_env_file,
+};
 use crate::config::{Source, decode};
 use crate::flink::target::FactSource;
 use crate::flink::{Settings, Version, java};
 use crate::io::{Beside, ConfigFile};
+use std::path::PathBuf;
 
 /// The configuration in an `env_file`. `None` if the file does not exist, or has no
 /// `FLINK_PROPERTIES`.
@@ -68,6 +73,39 @@ pub(super) fn published_secret(compose_file: &ConfigFile, path: &str) -> Option<
     let mut secret = first_secret(&tracked_text(compose_file, path)?)?;
     secret.env_file = Some(path.to_owned());
     Some(FaultKind::SecretVariable(secret))
+}
+
+/// Reports an `env_file` that the repository lacks, if no other file mentions it. `path` begins at
+/// the compose file.
+pub(super) fn missing_env_file(compose_file: &ConfigFile, path: &str) -> Option<FaultKind> {
+    let bounds = &compose_file.bounds;
+    let real_path = bounds.real_path(compose_file.file.as_deref()?)?;
+    if path.contains(['$', '~', '{']) || !is_missing_file(&real_path, path, bounds) {
+        return None;
+    }
+
+    // A partial checkout can lack a file that a clone has.
+    let wanted = normalized(&real_path.with_file_name(path));
+    let is_in_git = is_tracked(&repository_root(compose_file)?, &wanted) == Some(true);
+
+    // Portainer writes `stack.env` itself. A similar file can be an example or an encrypted copy.
+    let is_similar = |other: &PathBuf| file_name(&other.to_string_lossy()).contains("env");
+    let has_other_source = wanted.ends_with("stack.env")
+        || ProjectFiles::directly_in(wanted.parent()?)
+            .files
+            .iter()
+            .any(is_similar);
+
+    // Any line with the name can tell people to write the file, except for the entry itself.
+    let name = file_name(path);
+    let explains_file = |line: &str| {
+        let entry = line.trim_start_matches("env_file:");
+        line.contains(name) && entry.trim_matches([' ', '-', '[', ']', '"', '\'']) != path
+    };
+
+    let is_missing = !is_in_git && !has_other_source && !may_have_line(compose_file, explains_file);
+    let path = path.to_owned();
+    is_missing.then_some(FaultKind::RefusedFile(Refusal::MissingEnvFile { path }))
 }
 
 /// `None` unless Git tracks the file. `path` begins at the compose file.

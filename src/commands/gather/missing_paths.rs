@@ -3,7 +3,7 @@
 use super::containers::{normalized, read_text};
 use super::copy_source::is_build_output;
 use super::files_around::{is_in_submodule, is_never_created};
-use crate::io::Bounds;
+use crate::io::{Bounds, ConfigFile};
 use ignore::gitignore::GitignoreBuilder;
 use std::path::Path;
 
@@ -15,6 +15,15 @@ pub(super) fn is_missing_context(compose_file: &Path, directory: &str, bounds: &
         && !compose_file.with_file_name(directory).exists()
         && !exists_from_root(compose_file, directory)
         && !is_ignored_directory(&path, bounds)
+}
+
+/// `path` begins at the compose file.
+pub(super) fn is_file_beside(compose_file: &ConfigFile, path: &str) -> bool {
+    let beside = compose_file
+        .file
+        .as_deref()
+        .map(|own| own.with_file_name(path));
+    beside.is_some_and(|path| compose_file.bounds.contain(&path) && path.is_file())
 }
 
 /// True if a `.gitignore` hides a directory. Users then create it, for example with a second clone.

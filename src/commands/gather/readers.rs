@@ -21,7 +21,8 @@ use crate::flink::image_release::{detected_version, named_version};
 use crate::flink::target::{Choice, Completeness, FactSource, FileName, FileRole, Target};
 use crate::flink::{Version, java};
 use crate::io::{Bounds, ConfigFile};
-use std::collections::{BTreeMap, BTreeSet};
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -516,6 +517,36 @@ pub(super) fn find_service(file: &ConfigFile, service: &str) -> Option<Rc<Descri
     let mut containers = levels.first()?.containers.iter();
     let container = containers.find(|c| c.path == path && c.service == service);
     container.cloned()
+}
+
+/// True if a container with another Flink version can get the `FLINK_PROPERTIES` of a service.
+/// `configured` are the services of its file that have a text of their own.
+pub(super) fn shares_with_other_version(
+    file: &ConfigFile,
+    service: &str,
+    configured: &HashSet<String>,
+) -> bool {
+    let version_of = |container: &DescribedContainer| Some(container.version()?.0);
+    let Some(own) = find_service(file, service) else {
+        return false;
+    };
+
+    let is_merged = LazyCell::new(|| may_be_merged(&own.path, &file.bounds));
+    let gets_text = |other: &Rc<DescribedContainer>| {
+        if other.path != own.path {
+            return !other.service.is_empty() && *is_merged;
+        }
+        !configured.contains(&other.service)
+            && other.variables.has_properties
+            && other.variables.properties == own.variables.properties
+    };
+
+    let levels = around(own.path.parent().unwrap_or(&own.path), &file.bounds);
+    let containers = levels.iter().flat_map(|level| &level.containers);
+    let own_version = version_of(&own);
+    containers
+        .filter(|other| version_of(other).is_some_and(|other| Some(other) != own_version))
+        .any(gets_text)
 }
 
 /// True if a container gets a `flink-conf.yaml`. For a text that several services share through an alias,

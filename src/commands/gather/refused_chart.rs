@@ -8,10 +8,11 @@ use super::chart_files::{JoinedChart, chart_of_template, is_subchart, read_chart
 use super::containers::read_text;
 use super::file_text::FileText;
 use super::files_around::has_word;
-use super::project_files::ProjectFiles;
+use super::project_files::{ProjectFiles, repository_root};
+use super::repository_lines::may_have_text;
 use crate::config::helm::render::{ChartRefusal, RefusalCause, UNKNOWN_VALUE};
 use crate::config::manifest::{ContainerFault, FaultKind};
-use crate::io::Bounds;
+use crate::io::{Bounds, ConfigFile};
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
@@ -24,17 +25,21 @@ pub(super) fn find_fault(text: &FileText<'_>, options: LoadOptions) -> Option<Co
 
     let path = text.path.as_deref().filter(|_| options.renders_charts)?;
     let directory = chart_of_template(path)?;
-    let bounds = &text.file.bounds;
-    let key = (directory.to_owned(), bounds.is_search());
-    let faults = KNOWN.get(key, || read_faults(directory, bounds).unwrap_or_default());
+    let key = (directory.to_owned(), text.file.bounds.is_search());
+    let faults = KNOWN.get(key, || {
+        read_faults(directory, text.file).unwrap_or_default()
+    });
 
     let (_, fault) = faults.iter().find(|(template, _)| template == path)?;
     Some(fault.clone())
 }
 
-fn read_faults(directory: &Path, bounds: &Bounds) -> Option<ChartFaults> {
+/// `template` is any template of the chart.
+fn read_faults(directory: &Path, template: &ConfigFile) -> Option<ChartFaults> {
+    let bounds = &template.bounds;
     let chart = JoinedChart::new(read_chart_files(directory, bounds)?);
     let mut known_names = None;
+    let mut missing_paths = HashSet::new();
     let mut faults = Vec::new();
 
     for ChartRefusal { file, place, cause } in chart.for_renderer().refusals() {
@@ -43,6 +48,13 @@ fn read_faults(directory: &Path, bounds: &Bounds) -> Option<ChartFaults> {
             RefusalCause::HyphenInName => FaultKind::HyphenInTemplate,
             RefusalCause::MisplacedHyphen => FaultKind::MisplacedHyphen,
             RefusalCause::UndefinedVariable(name) => FaultKind::UndefinedTemplateVariable { name },
+            RefusalCause::MissingValues(path) => {
+                if !missing_paths.insert(path.clone()) || may_get_values(directory, template, &path)
+                {
+                    continue;
+                }
+                FaultKind::MissingValues { path }
+            }
             RefusalCause::UndefinedTemplate(name) => {
                 // One definition helps all templates, so a name is only reported once.
                 let names = known_names.get_or_insert_with(|| defined_names(directory, bounds));
@@ -59,6 +71,37 @@ fn read_faults(directory: &Path, bounds: &Bounds) -> Option<ChartFaults> {
         faults.push((path, ContainerFault::new(kind, place)));
     }
     Some(faults)
+}
+
+/// True if another chart, a file with values, a command or a page can set the map at `path`.
+fn may_get_values(chart: &Path, template: &ConfigFile, path: &str) -> bool {
+    static KNOWN: Cache<Option<PathBuf>, HashSet<String>> = Cache::new();
+
+    let name = path.rsplit('.').next().unwrap_or(path);
+    let has_key = |text: &str| {
+        KNOWN
+            .get(repository_root(template), || possible_keys(text))
+            .contains(name)
+    };
+    uses_other_charts(chart) || is_subchart(chart) || may_have_text(template, has_key)
+}
+
+/// The names that can be keys of values: `a` in `a:`, `a = {`, `--set a.b=1` and a page's `` `a` ``.
+fn possible_keys(text: &str) -> HashSet<String> {
+    let ends_word = |c: char| !c.is_alphanumeric() && c != '_' && c != '.';
+    let mut keys = HashSet::new();
+
+    let mut rest = text;
+    for part in text.split_inclusive(ends_word) {
+        let word = part.trim_end_matches(ends_word);
+        let behind = &rest[word.len()..];
+        let is_key = behind.starts_with([':', '=', '`', '"']) || behind.starts_with(" =");
+        if is_key && !word.contains("Values.") {
+            keys.extend(word.split('.'));
+        }
+        rest = &rest[part.len()..];
+    }
+    keys.into_iter().map(str::to_owned).collect()
 }
 
 /// The names that the templates of a project define. All charts of a release share them, and fctl cannot

@@ -12,8 +12,8 @@ use super::missing_paths::{is_missing_context, is_missing_file};
 use super::project_files::{is_tracked, repository_root};
 use super::repository_lines::may_have_line;
 use super::service_directories::volume_at;
-use super::started_command::{StartedCommand, keeps_working_directory, project_file};
-use crate::config::dockerfile::BuiltImage;
+use super::started_command::{StartedCommand, host_file, keeps_working_directory, project_file};
+use crate::config::dockerfile::{BuiltImage, GivenFile};
 use crate::config::manifest::{
     FaultKind, JobClient, JobFault, SubmitCommand, artifact_of, contains_any, file_name,
 };
@@ -53,6 +53,47 @@ pub(super) fn absolute_path(
             .display()
             .to_string()
     })
+}
+
+/// Reports `./bin/flink` in an image whose working directory has no such file.
+pub(super) fn relative_client(
+    container: &DescribedContainer,
+    script: &Path,
+    job: &SubmitCommand,
+) -> Option<JobFault> {
+    let name = job.program.trim_start_matches("./").strip_prefix("bin/")?;
+    let image = container.built_image.as_ref()?;
+    let path = absolute_path(container, script, &job.program)?;
+    let is_elsewhere = !path.contains('$') && path != format!("/opt/flink/bin/{name}");
+
+    let is_mounted =
+        container.place_of(&path).is_some() && absent_mounted_file(container, &path).is_none();
+    let creates_it = |step: &String| {
+        step.is_empty()
+            || step.contains(&format!("bin/{name}"))
+            || BRINGING_WORDS.iter().any(|word| has_word(step, word))
+    };
+    let covers_path = |copy: &&GivenFile| {
+        Path::new(&path).starts_with(&copy.target) && !copy.source.ends_with(".jar")
+    };
+    // The host does not show which files a pattern or an archive brings.
+    let hides_files =
+        |copy: &GivenFile| contains_any(&copy.source, &["$", "*", ".tar", ".tgz", "://"]);
+    let may_exist = is_mounted
+        || host_file(container, &path).is_some()
+        || image.steps.iter().any(creates_it)
+        || image.copies.iter().filter(covers_path).any(hides_files)
+        || image.stage_copies.iter().any(|copy| covers_path(&copy));
+
+    // An entry point can change the directory before it runs the command. `docker exec` skips it.
+    let may_move = image.entrypoint.is_some()
+        && SubmitCommand::in_command(&container.variables.command).contains(job);
+
+    let fault = JobFault::RelativeClient {
+        script: script.file_name()?.to_string_lossy().into_owned(),
+        name: file_name(name).to_owned(),
+    };
+    (is_elsewhere && !may_exist && !may_move).then_some(fault)
 }
 
 /// Checks a job that should come from `image`, from a mount of one file, or from a mounted build.

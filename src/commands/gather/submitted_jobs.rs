@@ -15,7 +15,7 @@ use super::service_directories::volume_at;
 use super::skipped_searches::take_at_most;
 use super::started_command::StartedCommand;
 use super::submitted_file::{
-    absolute_path, hidden_jar, misnamed_job, missing_added_jar, moved_module,
+    absolute_path, hidden_jar, misnamed_job, missing_added_jar, moved_module, relative_client,
 };
 use crate::config::dockerfile::{BuiltImage, is_dockerfile_name};
 use crate::config::manifest::{
@@ -102,6 +102,7 @@ fn first_fault(
             .or_else(|| missing_added_jar(file, container, job))
             .or_else(|| moved_module(file, container, script, job))
             .or_else(|| class_as_jar(script, job))
+            .or_else(|| relative_client(container, script, job))
     };
 
     jobs.iter()

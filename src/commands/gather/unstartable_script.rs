@@ -54,7 +54,7 @@ fn may_be_repaired(
         ScriptFault::WindowsLineEnds => &["dos2unix", "fromdos", "\\r", "\\015", "\\x0"],
     };
     if program.is_copy
-        && (may_change_copy(container, repairs) || may_replace_copy(container, program))
+        && (may_change_copy(container, program, repairs) || may_replace_copy(container, program))
     {
         return true;
     }
@@ -105,12 +105,44 @@ pub(super) fn may_replace_copy(container: &DescribedContainer, program: &Mounted
         })
 }
 
-/// True if the Dockerfile has one of `repairs`, or a step that names a script.
-fn may_change_copy(container: &DescribedContainer, repairs: &[&str]) -> bool {
+/// True if the Dockerfile has one of `repairs` that can be for the program, or a step that names a
+/// script.
+fn may_change_copy(
+    container: &DescribedContainer,
+    program: &MountedFile,
+    repairs: &[&str],
+) -> bool {
+    let has_repair = |text: String| {
+        let joined = text.replace('\r', "").replace("\\\n", " ");
+        joined
+            .split(['\n', '&', ';'])
+            .any(|command| contains_any(command, repairs) && !is_for_other_files(command, program))
+    };
+
     let dockerfile = container.dockerfile.as_deref().and_then(read_text);
     let mut steps = container.built_image.iter().flat_map(|image| &image.steps);
-    dockerfile.is_none_or(|text| contains_any(&text, repairs))
+    dockerfile.is_none_or(has_repair)
         || steps.any(|step| step.contains(".sh") && !contains_any(step, &["chmod", "chown"]))
+}
+
+/// True for a `chmod` of single files that cannot be the program: `RUN chmod 644 $HOME/lib/*.jar`.
+fn is_for_other_files(command: &str, program: &MountedFile) -> bool {
+    let words: Vec<&str> = command
+        .split_whitespace()
+        .skip_while(|word| *word == "RUN")
+        .collect();
+    let ["chmod", _mode, files @ ..] = &words[..] else {
+        return false;
+    };
+
+    let is_other = |file: &&str| {
+        let extension = file.rsplit_once('.').map_or("", |(_, extension)| extension);
+        !extension.is_empty()
+            && extension.chars().all(|c| c.is_ascii_alphabetic())
+            && !program.path.ends_with(extension)
+            && !program.host_path.to_string_lossy().ends_with(extension)
+    };
+    !files.is_empty() && files.iter().all(is_other)
 }
 
 /// `./scripts/submit.sh` or `../scripts/submit.sh`.

@@ -411,7 +411,9 @@ impl Project {
         self.texts().any(|text| {
             let mut commands = text.lines().filter(|line| contains_any(line, &COMMANDS));
             commands.any(|line| contains_any(line, &["kubectl", "oc ", "hostAliases"]))
-                || text.split("\n---").any(is_service)
+                || text
+                    .split("\n---")
+                    .any(|document| is_service(document) || is_workload_of_rancher(document, name))
                 || has_service_elsewhere(text)
         })
     }
@@ -445,4 +447,12 @@ impl Project {
                 .collect()
         })
     }
+}
+
+/// Rancher creates a Service with the name of each workload that was made in its web UI.
+fn is_workload_of_rancher(document: &str, name: &str) -> bool {
+    let has_name = |line: &str| line.trim_end().strip_prefix("  name: ") == Some(name);
+    document.contains("cattle.io/creator")
+        && document.contains("containers:")
+        && document.lines().any(has_name)
 }

@@ -52,12 +52,18 @@ static PROGRAMS: [ApacheProgram; 3] = [
         file_start: "/apache-maven-",
         archived: &[[3, 0, 0]..[3, 8, 9], [3, 9, 0]..[3, 9, 11]],
     },
-    // The mirrors can keep several patch releases of the later versions.
+    // The mirrors can keep several patch releases of the later versions. Users report that 3.2.3
+    // was the oldest 3.2, and that 3.3.0 is gone: see pull request 1 of tiagoferreto/HadoopJupyter,
+    // and 4 of rancavil/hadoop-single-node-cluster.
     ApacheProgram {
         name: "Hadoop",
         directory: "/hadoop/common/",
         file_start: "/hadoop-",
-        archived: &[[0, 0, 0]..[2, 10, 0], [3, 0, 0]..[3, 2, 0]],
+        archived: &[
+            [0, 0, 0]..[2, 10, 0],
+            [3, 0, 0]..[3, 2, 3],
+            [3, 3, 0]..[3, 3, 1],
+        ],
     },
 ];
 
@@ -160,7 +166,10 @@ fn is_mirror(server: &str) -> bool {
         "repo",
     ];
 
-    if ["dlcdn.apache.org", "downloads.apache.org"].contains(&server) {
+    // `www.apache.org/dist` leads to `downloads.apache.org` (BEAM-9450). Its copies, such as
+    // `www-eu`, were no archives either.
+    let is_old_address = server.starts_with("www") && server.ends_with(".apache.org/dist");
+    if is_old_address || ["dlcdn.apache.org", "downloads.apache.org"].contains(&server) {
         return true;
     }
     let is_ip_address = server.starts_with(|c: char| c.is_ascii_digit());

@@ -44,6 +44,9 @@ fn closed_port(role: Role, port: u64, options: &[(&str, &str)]) -> Option<Closed
     if is_task_manager && port == 6122 && !opens_port && is_random("taskmanager.rpc.port") {
         return Some(ClosedPort::RandomTaskManagerPort);
     }
+    if is_task_manager && port == 6121 && !opens_port && is_random("taskmanager.data.port") {
+        return Some(ClosedPort::RandomDataPort);
+    }
 
     let mut own_options = options.iter().filter(|(key, _)| !key.starts_with("rest."));
     if is_task_manager && port == WEB_PORT && !own_options.any(is_port_of) {

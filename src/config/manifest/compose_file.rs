@@ -120,6 +120,11 @@ impl ComposeFile {
         }
     }
 
+    /// True if fctl does not know all that one of the services inherits.
+    pub(super) fn has_unread_base(&self) -> bool {
+        !self.with_unread_base.is_empty()
+    }
+
     /// True if the service builds its image, or another service or file does.
     pub(super) fn is_built(&self, service: Part<'_>) -> bool {
         let image = service.get("image").and_then(Part::text);

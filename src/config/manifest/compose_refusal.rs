@@ -1,8 +1,9 @@
 //! Finds out why Docker Compose refuses a file. Tested with `docker-compose config` of version 2.
 
+use super::compose_fault::Refusal;
 use super::compose_schema::{schema_refusal, top_level_flink_service};
 use super::compose_variables::{blank_behind_name, foreign_syntax};
-use super::container_fault::{ContainerFault, FaultKind, Refusal};
+use super::container_fault::{ContainerFault, FaultKind};
 use super::container_start::ROLES;
 use super::image::known_text;
 use super::service_command::{command_line, started_role};

@@ -1,7 +1,7 @@
 //! Finds keys and values that the schema of Docker Compose does not allow. The lists are those of the
 //! schema in Docker Compose 5.5.
 
-use super::container_fault::Refusal;
+use super::compose_fault::Refusal;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use strsim::osa_distance;

@@ -1,6 +1,6 @@
 //! Finds variables that Docker Compose refuses for the way in which they are written.
 
-use super::container_fault::Refusal;
+use super::compose_fault::Refusal;
 use super::workload::list;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;

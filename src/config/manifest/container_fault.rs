@@ -1,5 +1,6 @@
 //! What can be wrong with a container, apart from its configuration.
 
+use super::compose_fault::Refusal;
 use super::image_fault::{ImageFault, NeighbourFault, StepFault};
 use super::job_fault::{EarlyTimeout, JobCheck, JobFault, JobNeed};
 use super::probe::ClosedPort;
@@ -405,6 +406,10 @@ pub enum FaultKind {
     UndefinedTemplate {
         name: String,
     },
+    /// A template reads a key of this map, which the values of its chart lack: `flink.metrics`.
+    MissingValues {
+        path: String,
+    },
     /// The pods that mount a ConfigMap are in another namespace.
     OtherNamespace {
         /// The name of the object that starts them.
@@ -544,6 +549,7 @@ impl FaultKind {
                 | Self::MisplacedHyphen
                 | Self::UndefinedTemplateVariable { .. }
                 | Self::UndefinedTemplate { .. }
+                | Self::MissingValues { .. }
         )
     }
 }
@@ -584,43 +590,6 @@ pub enum BareEffect {
     /// The TaskManager has no other address of its JobManager.
     NoAddress,
     Ignored,
-}
-
-/// Why Docker Compose refuses a file.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Refusal {
-    /// The services stand at the top level, as only Docker Compose 1 allows.
-    MissingServicesKey,
-    /// A map has a key twice.
-    DoubleKey { key: String },
-    /// A service uses a name that the file does not define. `section` is `services` or `volumes`.
-    Undefined {
-        service: String,
-        section: &'static str,
-        name: String,
-        /// The names in the section, without the networks that the service already uses.
-        defined: Vec<String>,
-    },
-    /// The schema does not have this key. `parent` is a text such as `the service jobmanager`.
-    UnknownKey {
-        key: String,
-        parent: String,
-        help: String,
-    },
-    /// The value of a key is not what is `expected`: `a list`.
-    WrongType { key: String, expected: &'static str },
-    /// `- NAME = value` in `environment`.
-    BlankBehindName,
-    /// The variable with this name is written as for Spring or a shell: `${PORT:8081}`.
-    ForeignSyntax { name: String },
-    /// Several containers would have this name.
-    SharedName { name: String },
-    /// The file `script` scales a service that has `container_name`.
-    ScaledName { script: String },
-    /// Two services publish this port of the host, and one of them starts Flink.
-    SharedPort { port: u16, services: [String; 2] },
-    /// The image of a service cannot be built or pulled.
-    Image(ImageFault),
 }
 
 impl From<ImageFault> for FaultKind {

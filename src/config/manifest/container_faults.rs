@@ -5,9 +5,10 @@
 
 use super::bitnami_image::{moved_image, role_as_command};
 use super::client_address::{client_at_rpc_port, clients_without_address};
+use super::compose_fault::Refusal;
 use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_directories::unshared_directory;
-use super::container_fault::{ContainerFault, FaultKind, Refusal};
+use super::container_fault::{ContainerFault, FaultKind};
 use super::container_start::{
     hidden_jars, missing_program, old_file_in_command, own_image_without_command, start_fault,
     task_manager_of_own_image,
@@ -121,7 +122,9 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     faults.extend(option_in_wrong_container(&all));
     faults.extend(strategy_of_task_manager(&all));
     faults.extend(early_timeout(&all));
-    faults.extend(interval_without_client(&all).filter(|_| !containers.has_extended_service));
+    faults.extend(
+        interval_without_client(&all).filter(|_| !containers.compose_file.has_unread_base()),
+    );
     faults.extend(containers.port_faults.iter().cloned());
     faults.extend(containers.workload_faults.iter().cloned());
     faults.extend(containers.all.iter().filter_map(missing_context));
@@ -138,9 +141,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
     faults.extend(unchecked_services(&containers.all));
     faults.extend(containers.all.iter().filter_map(own_image_without_command));
     faults.extend(job_checks(&all).into_iter().flatten());
-    faults.extend(
-        task_manager_alone(&all).map(|container| pending_check(JobCheck::Kafka, container)),
-    );
+    faults.extend(checks_without_job_manager(&all).into_iter().flatten());
     faults.extend(all.iter().filter_map(unchecked_scale));
     faults.extend(unchecked_clients);
     faults.extend(image_and_mount_faults(containers));
@@ -267,6 +268,18 @@ fn job_checks(all: &[ConfiguredContainer<'_>]) -> Option<[ContainerFault; 10]> {
     job_manager
         .is_service()
         .then(|| checks.map(|(check, container)| pending_check(check, container)))
+}
+
+/// The checks of the jobs that depend only on the TaskManagers.
+fn checks_without_job_manager(all: &[ConfiguredContainer<'_>]) -> Option<[ContainerFault; 4]> {
+    let task_manager = task_manager_alone(all)?;
+    let checks = [
+        JobCheck::Kafka,
+        JobCheck::OutputDirectory,
+        JobCheck::KafkaClient,
+        JobCheck::Servers,
+    ];
+    Some(checks.map(|check| pending_check(check, task_manager)))
 }
 
 fn pending_check(check: JobCheck, container: &FlinkContainer) -> ContainerFault {

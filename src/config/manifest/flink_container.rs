@@ -205,8 +205,6 @@ pub(super) struct FlinkContainers {
     pub(super) compose_file: ComposeFile,
     /// Each name by which a service of the compose file can be called.
     pub(super) host_names: HashSet<String>,
-    /// True if a service inherits from another one, whose own description is then not complete.
-    pub(super) has_extended_service: bool,
     /// Volumes with options of their own, and those that another program mounts, too. It can change who
     /// may write.
     pub(super) other_volumes: HashSet<String>,
@@ -249,7 +247,7 @@ impl FlinkContainers {
     pub(super) fn show_commands(&self) -> bool {
         let mut containers = self.all.iter();
         let has_command = containers.any(|container| !container.arguments.is_empty());
-        has_command && !self.has_extended_service
+        has_command && !self.compose_file.has_unread_base()
     }
 
     /// Reads what a compose file says about all of its services.
@@ -280,7 +278,6 @@ impl FlinkContainers {
         }
 
         self.host_names.extend(service_names(name, service));
-        self.has_extended_service |= service.get("extends").is_some();
         let volumes: Vec<MountedVolume> = list(service, "volumes")
             .filter_map(service_volume)
             .collect();

@@ -7,6 +7,8 @@ use std::ops::Range;
 pub enum ImageFault {
     /// The directory from which a service builds its image does not exist.
     MissingContext { directory: String },
+    /// A service names a file in the place of that directory.
+    FileAsContext { path: String },
     /// The Dockerfile of a service does not exist.
     MissingDockerfile {
         path: String,

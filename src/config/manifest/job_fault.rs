@@ -100,6 +100,9 @@ pub enum JobFault {
     NoFirstOffset { job_file: String },
     /// The file `script` gives `flink run` a class in the place of a jar.
     ClassAsJar { script: String },
+    /// The file `script` starts a program of Flink with a relative path, in an image with another
+    /// working directory. `name` is `flink` or a script in `bin`.
+    RelativeClient { script: String, name: String },
     /// `volume` is the output of a module that does not exist, and `build_file` builds the jar.
     MovedModule { volume: String, build_file: String },
     /// The job calls another service at `address`, which does not work in the TaskManager.

@@ -9,7 +9,7 @@ use super::object_name::ObjectName;
 use super::other_namespace::other_namespace;
 use super::process::FlinkProcess;
 use super::related::{Located, ObjectIndex, RelatedObjects, Workload, config_map_name};
-use super::repeated_variables::forget_repeated_variables;
+use super::repeated_variables::{forget_repeated_variables, note_shared_config_maps};
 use super::service_link::add_service_faults;
 use crate::config::entries::{Entry, Origin};
 use crate::config::source::Span;
@@ -38,6 +38,7 @@ pub fn link_related(manifest: &mut Manifest, file: &str, index: &ObjectIndex) ->
         Ok(None) | Err(Contradiction) => &[],
     };
 
+    let own_image = manifest.image.as_ref();
     for inner in &mut manifest.inner {
         if let Some(name) = config_map_name(inner) {
             let mut mounting = around.workloads(&name);
@@ -45,6 +46,7 @@ pub fn link_related(manifest: &mut Manifest, file: &str, index: &ObjectIndex) ->
             mounting
                 .workloads
                 .retain(|workload| workload.item.process.gets_file() == is_file);
+            inner.started.has_other_version = has_other_version(inner, own_image, &mounting);
             add_workloads(inner, &mounting, index.knows_images);
             if is_file && inner.image.is_none() && mounting.workloads.is_empty() {
                 inner.image = image_of_scripts(&name, index);
@@ -74,6 +76,7 @@ pub fn link_related(manifest: &mut Manifest, file: &str, index: &ObjectIndex) ->
     }
 
     forget_repeated_variables(manifest, index);
+    note_shared_config_maps(manifest, index);
     add_ha_of_config_maps(manifest, index);
     add_service_faults(manifest, file, index);
 
@@ -177,6 +180,23 @@ impl<'a> Surroundings<'a> {
         }
         Ok(Some(first.clone()))
     }
+}
+
+/// True if the workloads that mount a ConfigMap can have different Flink versions. `own_image` is
+/// the common image of its own file.
+fn has_other_version(
+    inner: &EmbeddedConfig,
+    own_image: Option<&ImageVersion>,
+    mounting: &MountingWorkloads<'_>,
+) -> bool {
+    let workloads = mounting.workloads.iter();
+    let mut images = workloads.filter_map(|found| found.item.image.as_ref());
+    let first = if inner.started.processes.is_empty() {
+        images.next()
+    } else {
+        own_image
+    };
+    images.any(|image| first.is_none_or(|first| !first.is_same_release(image)))
 }
 
 /// Adds the processes of other files that read a configuration, with their options and images.

@@ -21,6 +21,7 @@ mod cluster_faults;
 mod collector;
 mod common_value;
 mod compose;
+mod compose_fault;
 mod compose_file;
 mod compose_refusal;
 mod compose_schema;
@@ -152,13 +153,14 @@ pub use common_value::{common_value, only_value};
 pub use compose::{
     ComposeBuild, ComposeService, ComposeVariables, read_services, read_services_with_builds,
 };
+pub use compose_fault::Refusal;
 pub use compose_server::ComposeServer;
 pub use connector_jars::connector_for_flink_1;
 pub use connector_releases::UnreleasedConnector;
 pub use container_directories::{DIRECTORY_OPTIONS, path_of_file_uri};
 pub use container_fault::{
     BareEffect, ContainerFault, FaultKind, Library, LostArgument, OptionPlace, PluginFault,
-    Refusal, ScriptFault, ServiceFault,
+    ScriptFault, ServiceFault,
 };
 pub use container_faults::merge_same;
 pub use container_start::ending_command;
@@ -213,6 +215,7 @@ pub use related::{ConfigMapUsers, ObjectIndex, RelatedObjects};
 pub use rendered_pods::add_rendered_pods;
 pub use script_downloads::{may_have_downloads, script_download_faults};
 pub use search::{find, find_in_values, find_with_images};
+pub use secret_variable::SecretVariable;
 pub use service_command::OWNER_PROGRAMS;
 pub use service_link::add_callers;
 pub use snippet::is_snippet;
@@ -224,7 +227,7 @@ pub use submission::{
 pub use templated_object::{add_templated_objects, has_templated_object};
 pub use unknown_instruction::unknown_instruction;
 pub use unpacked_image::is_unpacked_flink;
-pub use unread_variables::names_of_size;
+pub use unread_variables::equivalent_options;
 pub use unwritable_directory::{
     HA_DIRECTORY, JAVA_TMP, LOCAL_DIRECTORIES, first_local_directory, ha_path, is_host_directory,
     is_only_for_root,

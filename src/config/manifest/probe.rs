@@ -29,6 +29,8 @@ pub struct ContainerProbe {
 pub enum ClosedPort {
     /// `taskmanager.rpc.port` is not set.
     RandomTaskManagerPort,
+    /// `taskmanager.data.port` is not set.
+    RandomDataPort,
     /// With ZooKeeper, `jobmanager.rpc.port` has no effect.
     RandomJobManagerPort,
     /// Only a JobManager has the web UI.

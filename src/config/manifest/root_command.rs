@@ -56,7 +56,7 @@ fn lacks_root(container: &FlinkContainer, containers: &FlinkContainers) -> bool 
                 container.user,
                 ContainerUser::OfImage | ContainerUser::Flink
             )
-            && !containers.has_extended_service;
+            && !containers.compose_file.has_unread_base();
     }
 
     let mut versions = container.image_version.iter();
@@ -80,7 +80,7 @@ fn failing_chown(
     };
     let arguments = command
         .strip_prefix("chown ")
-        .filter(|_| !has_built_image() && !containers.has_extended_service)?;
+        .filter(|_| !has_built_image() && !containers.compose_file.has_unread_base())?;
     let volume = arguments.split_whitespace().find_map(|word| {
         let volume = root_volume(container.volume_at(word)?, &containers.other_volumes)?;
         (volume.target == word.trim_end_matches('/') && !is_host_directory(&volume.source))

@@ -22,6 +22,7 @@ pub fn may_have_downloads(bytes: &[u8]) -> bool {
     let has = |text: &str| find(bytes, text.as_bytes()).is_some();
     (has("/maven2")
         || has("/flink/flink-")
+        || has("/flink/$") && has("apache")
         || has(".apache.org/flink\"")
         || has(".apache.org/flink\n"))
         && has("flink")

@@ -1,4 +1,4 @@
-//! Variables of a container whose values are real secrets.
+//! Variables of a container, and options of a table, whose values are real secrets.
 
 use crate::config::secrets::{is_sensitive, looks_generated};
 use std::fmt;
@@ -12,6 +12,14 @@ pub struct SecretVariable {
 }
 
 impl SecretVariable {
+    pub fn new(name: &str, value: &str) -> Self {
+        Self {
+            name: name.to_owned(),
+            value: value.to_owned(),
+            env_file: None,
+        }
+    }
+
     /// `None` for another name, and for a value that a person chose or that is filled in later.
     pub(super) fn of(name: &str, value: &str) -> Option<Self> {
         const ENDINGS: [&str; 6] = ["KEY", "PASS", "PASSWORD", "PWD", "SECRET", "TOKEN"];
@@ -24,11 +32,7 @@ impl SecretVariable {
         let is_real =
             looks_generated(value) && !value.starts_with("ENC(") && !value.contains("EXAMPLE");
 
-        (has_name && is_real).then(|| Self {
-            name: name.to_owned(),
-            value: value.to_owned(),
-            env_file: None,
-        })
+        (has_name && is_real).then(|| Self::new(name, value))
     }
 
     /// Only for comparisons. No output may contain the value.

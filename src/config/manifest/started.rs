@@ -22,6 +22,8 @@ pub struct StartedProcesses {
     pub has_overlay: bool,
     /// How many TaskManagers the whole manifest starts, with any configuration.
     pub(super) task_managers_in_file: u64,
+    /// True if the containers that get the configuration can have different Flink versions.
+    pub has_other_version: bool,
     /// True if a service of a compose file gets the configuration, whatever it starts.
     pub is_in_compose: bool,
     /// True if only JobManagers get the file. They can be in several compose files.
@@ -41,6 +43,8 @@ pub struct StartedProcesses {
     pub is_ignored: bool,
     /// The ConfigMap of that container.
     pub ignored_for: Option<String>,
+    /// True if JobManagers with different names mount that ConfigMap.
+    pub shares_config_map: bool,
     /// The name of the configuration file, if that container mounts it without its directory.
     pub only_mounted_file: Option<&'static str>,
     /// True if Docker Compose may merge the file with another one. Only looked up for options
@@ -114,6 +118,10 @@ impl StartedProcesses {
     pub fn task_manager_count(&self) -> u64 {
         let processes = self.processes.iter().map(Arc::as_ref);
         count_task_managers(processes).max(self.task_managers_in_file)
+    }
+
+    pub fn job_manager_count(&self) -> usize {
+        self.processes.iter().filter(|p| p.is_job_manager()).count()
     }
 
     /// The JobManager, if the file shows all of its options. `None` if the configuration is for several

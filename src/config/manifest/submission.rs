@@ -36,6 +36,8 @@ pub enum JobClient {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SubmitCommand {
     pub client: JobClient,
+    /// As written: `./bin/flink`.
+    pub program: String,
     pub arguments: Vec<String>,
 }
 
@@ -82,6 +84,7 @@ impl SubmitCommand {
         };
         Some(Self {
             client,
+            program: program.clone(),
             arguments: arguments.to_vec(),
         })
     }

@@ -21,7 +21,7 @@ pub(super) fn unreached_job_manager(
     let Some(job_manager) = only_job_manager(all) else {
         return Vec::new();
     };
-    if containers.compose_file.hides_names || containers.has_extended_service {
+    if containers.compose_file.hides_names || containers.compose_file.has_unread_base() {
         return Vec::new();
     }
 

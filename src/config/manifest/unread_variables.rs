@@ -7,8 +7,13 @@ use super::names::PROPERTIES;
 use super::option_map::is_option_like;
 use super::process::ConfigSource;
 
+/// The name of the option that all Flink versions read.
+const HA_MODE: &str = "high-availability";
+
 /// Names without their underscores, and what each of them should set. The last column is the default.
-const VARIABLES: [(&str, &str, &str); 13] = [
+const VARIABLES: [(&str, &str, &str); 15] = [
+    ("HIGHAVAILABILITY", HA_MODE, ""),
+    ("HIGHAVAILABILITYTYPE", HA_MODE, ""),
     ("JOBMANAGERRPCPORT", "jobmanager.rpc.port", "6123"),
     ("JOBMANAGERHEAPSIZE", "jobmanager.memory.process.size", ""),
     ("JOBMANAGERHEAPMB", "jobmanager.memory.process.size", ""),
@@ -68,8 +73,9 @@ pub(super) fn unread_variables(configured: ConfiguredContainer<'_>) -> Vec<Conta
         let (option, default) = meant_option(&variable.name)?;
         let is_needless = is_for_other(&option)
             || variable.value == default
+            || option == HA_MODE && !names_ha_mode(&variable.value)
             || option.ends_with("process.size") && has_old_size(container, &option)
-            || names_of_size(&option)
+            || equivalent_options(&option)
                 .iter()
                 .any(|name| configured.option(name).is_some());
         (!is_needless).then_some((variable, option))
@@ -108,12 +114,20 @@ pub(super) fn unread_variables(configured: ConfiguredContainer<'_>) -> Vec<Conta
     faults.chain(first_option).collect()
 }
 
-/// The option itself, and for the size of a process also the other total size, which could contradict it.
-pub fn names_of_size(option: &str) -> [String; 2] {
-    [
-        option.to_owned(),
-        option.replace(".process.size", ".flink.size"),
-    ]
+/// The option itself, and another one that makes it needless: its newer name, or the other total
+/// size of a process.
+pub fn equivalent_options(option: &str) -> [String; 2] {
+    let other = if option == HA_MODE {
+        format!("{HA_MODE}.type")
+    } else {
+        option.replace(".process.size", ".flink.size")
+    };
+    [option.to_owned(), other]
+}
+
+/// False for `NONE`, `false` and a variable of Docker Compose.
+fn names_ha_mode(value: &str) -> bool {
+    ["kubernetes", "true", "zookeeper"].contains(&value.to_ascii_lowercase().as_str())
 }
 
 /// True if Flink 1 takes the size of the process from a variable. The option could contradict it.

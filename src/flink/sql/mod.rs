@@ -1,14 +1,16 @@
-//! Finds common mistakes in the syntax of Flink SQL. This is no complete parser: jobs have
+//! Finds common mistakes and passwords in Flink SQL. This is no complete parser: jobs have
 //! placeholders in their statements, and each Flink version has another grammar.
 //!
 //! Not here: which parts of a file are SQL, which `job_file` decides.
 
 mod faults;
+mod passwords;
 mod reserved;
 mod statements;
 mod tokens;
 
 pub(super) use faults::syntax_faults;
+pub(super) use passwords::public_passwords;
 pub use statements::QueryText;
 pub(super) use statements::{SqlStatement, flink_statements, unread_table};
 pub(super) use tokens::{SqlToken, tokens};

@@ -36,6 +36,14 @@ impl Output {
     }
 }
 
+/// Helm stops at such a map, but fctl goes on as if it were empty.
+pub(super) struct MissingMap {
+    /// `flink.metrics`
+    pub(super) path: String,
+    /// `enabled`
+    pub(super) key: String,
+}
+
 pub(super) struct Interpreter {
     definitions: Definitions,
     /// The variables of the current template, the innermost last.
@@ -50,6 +58,9 @@ pub(super) struct Interpreter {
     discards_result: bool,
     /// The name that an `include` has asked for in vain.
     pub(super) undefined_template: Option<String>,
+    /// The first map below `.Values` of which a template has read a key, although it does not
+    /// exist.
+    pub(super) missing_map: Option<MissingMap>,
     /// The place of the outermost action that has failed.
     pub(super) failed_action: Option<Span>,
 }
@@ -65,6 +76,7 @@ impl Interpreter {
             includes_gap: false,
             discards_result: false,
             undefined_template: None,
+            missing_map: None,
             failed_action: None,
         }
     }
@@ -323,11 +335,22 @@ impl Interpreter {
     }
 
     fn fields(&mut self, variable: &str, fields: &[String], dot: &Value) -> Option<Value> {
-        let start = match variable {
+        let mut value = match variable {
             "" => dot.clone(),
             name => self.variable(name)?.clone(),
         };
-        fields.iter().try_fold(start, |value, key| value.field(key))
+
+        for (index, key) in fields.iter().enumerate() {
+            let is_missing = matches!(value.data, ValueData::Nil) && index > 1;
+            if is_missing && fields[0] == "Values" && self.missing_map.is_none() {
+                self.missing_map = Some(MissingMap {
+                    path: fields[1..index].join("."),
+                    key: key.clone(),
+                });
+            }
+            value = value.field(key)?;
+        }
+        Some(value)
     }
 
     fn call(&mut self, name: &str, arguments: &[Value]) -> Option<Value> {

@@ -1,6 +1,6 @@
 //! Finds out why Helm refuses a chart with its default values.
 
-use super::interpreter::{Interpreter, Output};
+use super::interpreter::{Interpreter, MissingMap, Output};
 use super::release::{ChartFiles, ParsedChart, RELEASE_NAME, starts_flink};
 use super::value::UNKNOWN_VALUE;
 use crate::config::source::Span;
@@ -23,6 +23,8 @@ pub enum RefusalCause {
     InvalidYaml(String),
     /// No file of the chart defines the template with this name.
     UndefinedTemplate(String),
+    /// The template reads a key of this map, which the values lack: `flink.metrics`.
+    MissingValues(String),
     /// The name of a field or a variable has a hyphen, which Go does not allow.
     HyphenInName,
     /// A hyphen at the start or end of an action has its blank on the wrong side, or none: `{{ end-}}`.
@@ -57,9 +59,16 @@ impl ChartFiles<'_> {
             }
 
             let root = chart.root(template, RELEASE_NAME, "default")?;
-            let (origin, cause) = match interpreter.render(template.nodes.as_ref()?, &root) {
-                Some(output) => invalid_yaml(&output, is_own)?,
-                None => undefined_template(&mut interpreter)?,
+            let output = interpreter.render(template.nodes.as_ref()?, &root);
+            let missing_map = interpreter.missing_map.take();
+            let mistake = match output {
+                Some(output) => invalid_yaml(&output, is_own),
+                None => undefined_template(&mut interpreter),
+            };
+            let Some((origin, cause)) = mistake else {
+                let (place, cause) = missing_values(template.text, missing_map?)?;
+                let file = template.file;
+                return Some(ChartRefusal { file, place, cause });
             };
 
             // What a value or another template prints can be right in other places.
@@ -195,6 +204,18 @@ fn misplaced_hyphen(action: &str) -> Option<usize> {
     let rest = action.trim_ascii_end().strip_suffix('-')?;
     let trims = action.ends_with('-') && rest.ends_with(is_blank);
     (!trims).then_some(rest.len())
+}
+
+/// The first place at which a template reads the key. `None` if only a helper does.
+fn missing_values(template: &str, map: MissingMap) -> Option<(Span, RefusalCause)> {
+    let wanted = format!(".Values.{}.{}", map.path, map.key);
+    let place = actions(template).find_map(|action| {
+        let name = action
+            .code()
+            .find_map(|code| code.matches(&wanted).next())?;
+        action.place_of(name)
+    })?;
+    Some((place, RefusalCause::MissingValues(map.path)))
 }
 
 fn undefined_template(interpreter: &mut Interpreter) -> Option<(Span, RefusalCause)> {
