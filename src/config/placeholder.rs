@@ -10,9 +10,9 @@ const BRACKETS: [(&str, &str); 5] = [
 ];
 
 /// True if a value has `${X}`, Hiera's `%{x}`, `{{ x }}`, `{% x %}`, `<%= x %>` or a token, or if
-/// it is just `%x%`.
+/// it is just `%x%` or `<set_by_x>`.
 pub fn has_placeholder(value: &str) -> bool {
-    if has_template_token(value) {
+    if has_template_token(value) || names_its_source(value) {
         return true;
     }
     if memchr::memchr2(b'{', b'%', value.as_bytes()).is_none() {
@@ -25,6 +25,18 @@ pub fn has_placeholder(value: &str) -> bool {
         .any(|at| value[at..].contains('}'));
     let has_expression = ["{{", "{%", "<%"].iter().any(|mark| value.contains(mark));
     has_variable || has_expression || has_windows_variable(value) || is_in_percent_signs(value)
+}
+
+/// True for `<configured_by_entrypoint>`. Unlike `<your_host>`, it does not wait for the user.
+fn names_its_source(value: &str) -> bool {
+    let inner = value
+        .strip_prefix('<')
+        .and_then(|rest| rest.strip_suffix('>'));
+    inner.is_some_and(|words| {
+        words
+            .split([' ', '-', '_'])
+            .any(|word| word.eq_ignore_ascii_case("by"))
+    })
 }
 
 /// True if the whole value is `$NAME`, with or without quotes.

@@ -21,7 +21,7 @@ These lines in `FLINK_PROPERTIES`:
 - Several flags for the JVM, or a JAAS configuration. The start script removes all spaces, so the parts are joined.
 - `key=value`. The script adds another `=`, so that Flink reads `4=` instead of `4`.
 - A comment behind a value. Flink reads `jobmanager#leader` instead of `jobmanager`. If it refuses such a value, the rule for
-  that option reports it.
+  that option reports it. That finding is an info if fctl only assumes the Flink version.
 
 ## Why it matters
 Java refuses a flag such as `-XX:+UseG1GC-Dname=value`, and the container exits. After `-Dname=value`, the JVM starts, but

@@ -72,8 +72,9 @@ const RIGHT_FOR_ALL: [&str; 23] = [
 const ABOUT_KUBERNETES: [&str; 4] = ["KY013", "KY020", "MA016", "MA018"];
 
 /// Rules about Docker, its volumes and downloads. The images have always run Flink as the user `flink`.
-const ABOUT_DOCKER: [&str; 10] = [
+const ABOUT_DOCKER: [&str; 11] = [
     "CP010", "CP011", "MA020", "MA027", "MA031", "MA035", "MA036", "MA037", "MA038", "MA039",
+    "MA040",
 ];
 
 /// Important options that had their names long before Flink 1.12.

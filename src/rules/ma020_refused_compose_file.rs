@@ -21,6 +21,7 @@ Compose files that start Flink:
 - A key is misspelt or at the wrong place, for example a service below `networks`.
 - `ports`, `volumes`, `environment` or a similar key is empty, or has a single value instead of a list.
 - An entry in the map of `depends_on` is empty.
+- In a `healthcheck`, a duration has no valid unit, or the list in `test` does not begin with `CMD`, `CMD-SHELL` or `NONE`.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a file beside or above it can use
   the names of other files.
@@ -197,6 +198,14 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
         Refusal::WrongType { key, expected } => (
             format!("`{key}` is not {expected}: Docker Compose refuses the file"),
             format!("write {expected} below it, or delete it"),
+        ),
+        Refusal::TestWithoutKind => (
+            "the list in `test` does not begin with `CMD` or `CMD-SHELL`: Docker Compose refuses the file".to_owned(),
+            "write the command as one text, as in `test: curl -f http://localhost:8081`".to_owned(),
+        ),
+        Refusal::NoDuration { key } => (
+            format!("`{key}` is not a duration: Docker Compose refuses the file"),
+            "write a number and `s`, `m` or `h` without a blank, such as `30s`".to_owned(),
         ),
         Refusal::DoubleKey { key } => (
             format!("{key} stands twice in the same map: Docker Compose refuses the file"),

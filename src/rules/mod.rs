@@ -171,6 +171,7 @@ mod ma036_failing_download;
 mod ma037_failing_neighbour;
 mod ma038_split_command;
 mod ma039_endless_wait;
+mod ma040_skipped_build;
 mod merged_findings;
 mod misread;
 pub mod mitigations;

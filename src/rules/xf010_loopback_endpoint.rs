@@ -76,7 +76,7 @@ fn check_missing_options(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 option.as_str(),
                 "no option names the MinIO server: Flink looks for this bucket at Amazon"
                     .to_owned(),
-                "add the option s3.endpoint with the address of MinIO, and turn on s3.path.style.access",
+                "add the option s3.endpoint with the address of MinIO, and turn on s3.path.style.access; Flink also needs MinIO's keys and a plugin such as flink-s3-fs-presto",
             ),
             FaultKind::NoPathStyle { host } => (
                 ENDPOINTS[0],

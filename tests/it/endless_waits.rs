@@ -238,3 +238,34 @@ fn not_each_loop_holds_up_its_script() {
         assert_loop(script, expected);
     }
 }
+
+#[test]
+fn a_request_with_several_addresses_is_not_checked() {
+    assert_check("curl -f localhost:8081/health localhost:8081", "", "");
+    assert_check("curl -f localhost:8081/health http://proxy/", "", "");
+}
+
+#[test]
+fn an_apostrophe_in_quotes_does_not_hide_a_later_command() {
+    assert_check("echo \"it's up\" && nc -z localhost 6123", "", NO_NC);
+}
+
+#[test]
+fn docker_compose_refuses_a_test_without_cmd_and_a_duration_without_a_unit() {
+    const NO_DURATION: &str = "is not a duration";
+
+    for (check, expected) in [
+        ("test: [curl, -f, 'boss:8081']", "does not begin with `CMD`"),
+        ("test: ['CMD curl boss:8081']", "does not begin with `CMD`"),
+        ("test: [NONE]", ""),
+        ("test: ['${KIND}', x]", ""),
+        ("interval: 10", NO_DURATION),
+        ("timeout: 5 s", NO_DURATION),
+        ("start_period: 1min", NO_DURATION),
+        ("interval: 1m30s, timeout: 1.5s, retries: 3", ""),
+        ("interval: '${EVERY:-10}s'", ""),
+    ] {
+        let text = cluster(&format!("healthcheck: {{{check}}}"));
+        assert_finding("MA020", &[("compose.yaml", &text)], expected);
+    }
+}

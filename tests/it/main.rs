@@ -144,6 +144,7 @@ mod shared_options;
 mod show;
 mod side_effects;
 mod sizes;
+mod skipped_builds;
 mod split_commands;
 mod spread_manifests;
 mod sql_jobs;

@@ -142,3 +142,13 @@ fn a_user_with_a_domain_is_no_password() {
         assert_eq!(warnings.contains(&"KY006".to_owned()), is_secret, "{url}");
     }
 }
+
+#[test]
+fn a_value_can_say_what_replaces_it() {
+    let errors = |value| {
+        let text = format!("taskmanager.numberOfTaskSlots: {value}\n");
+        rules("flink-conf.yaml", &text, "error")
+    };
+    assert_eq!(errors("<set_by_wren>"), [""; 0]);
+    assert_eq!(errors("<your_number>"), ["KY004"]);
+}

@@ -95,7 +95,7 @@ fn normal_form(program: &Path, directory: &Path, text: &str) -> Value {
     project
 }
 
-fn programs() -> Vec<PathBuf> {
+pub(crate) fn programs() -> Vec<PathBuf> {
     let programs: Vec<_> = fs::read_dir(cache().join("compose"))
         .expect("Docker Compose")
         .map(|entry| entry.expect("an entry").path().join("bin/docker-compose"))

@@ -18,6 +18,7 @@ mod classes;
 mod clients;
 mod compare;
 mod compose;
+mod compose_pull;
 mod connectors;
 mod delays;
 mod ha_damage;

@@ -31,7 +31,7 @@ use super::service_directories::{is_for_podman, unwritable_directories};
 use super::service_file::ServiceFile;
 use super::start_directories::{may_move_tmp, unwritable_start_directories};
 use super::submitted_jobs::{client_in_other_file, submission_fault};
-use super::unbuilt_image::{is_unbuilt, may_provide_image_of};
+use super::unbuilt_image::{is_unbuilt, may_ask_for_build, may_provide_image_of};
 use super::unequal_services::unequal_task_manager;
 use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
@@ -241,6 +241,7 @@ fn holds_on_host(path: Option<&Path>, kind: &FaultKind, bounds: &Bounds) -> Opti
             is_created_by_docker(path, &volume.source, bounds) && !may_move_tmp(path, bounds)
         }),
         FaultKind::UnbuiltImage { name } => path.is_some_and(|path| is_unbuilt(path, name, bounds)),
+        FaultKind::SkippedBuild { .. } => path.is_some_and(|path| !may_ask_for_build(path, bounds)),
         FaultKind::MovedNeighbour { .. } => !path.is_some_and(|path| {
             may_provide_image_of("bitnami", Some("bitnamilegacy"), path, bounds)
         }),
@@ -259,6 +260,8 @@ const fn can_be_overridden(kind: &FaultKind) -> bool {
         FaultKind::NoAddress { service: Some(_) }
             | FaultKind::RefusedFile(
                 Refusal::WrongType { .. }
+                    | Refusal::TestWithoutKind
+                    | Refusal::NoDuration { .. }
                     | Refusal::MissingEnvFile { .. }
                     | Refusal::SharedPort { .. }
                     | Refusal::ScaledName { .. },

@@ -1,7 +1,7 @@
 //! Decides whether only the author of a compose file has its image.
 
 use super::cache::Cache;
-use super::files_around::{any_file_around, is_script, is_yaml};
+use super::files_around::{any_file_around, has_extension, is_script, is_yaml};
 use super::project_files::{ProjectFiles, root_above, skip_for_submodules};
 use crate::config::manifest::{contains_any, has_unread_builder, image_builds, read_services};
 use crate::io::Bounds;
@@ -33,6 +33,34 @@ pub(super) fn is_unbuilt(compose_file: &Path, name: &str, bounds: &Bounds) -> bo
     let origins = KNOWN.get(root.to_owned(), || ImageOrigins::read(root));
     Option::as_ref(&origins).is_some_and(|origins| !origins.may_provide(name))
         && !skip_for_submodules(root)
+}
+
+/// True if a script, a page or a comment can tell Docker to build the images of a compose file.
+pub(super) fn may_ask_for_build(compose_file: &Path, bounds: &Bounds) -> bool {
+    let builds = |text: &str| {
+        let joined = text.replace("\\\n", " ");
+        joined.lines().map(str::to_lowercase).any(|line| {
+            let mut words = line.split(|c: char| !c.is_alphanumeric() && !"-:/".contains(c));
+            line.contains("--build")
+                || contains_any(&line, &["docker", "compose", "podman", "$"])
+                    && words.any(|word| word == "build" || word == "bake")
+        })
+    };
+    let has_commands = |path: &Path| {
+        is_yaml(path)
+            || is_script(path)
+            || has_extension(path, &["adoc", "bat", "cmd", "json", "py", "rst", "txt"])
+    };
+
+    let root = compose_file
+        .parent()
+        .and_then(|directory| root_above(directory, bounds));
+    let builds_elsewhere = |root: &Path| {
+        let texts = ProjectFiles::below(root).texts(has_commands);
+        texts.is_none_or(|texts| texts.iter().any(|(_, text)| builds(text)))
+    };
+    any_file_around(compose_file, bounds, has_commands, builds)
+        || root.is_some_and(builds_elsewhere)
 }
 
 /// True if a script or a page around a compose file can give a local image a name of this owner.

@@ -6,6 +6,7 @@ use super::compose_file::{ComposeFile, image_key};
 use super::container_user::ContainerUser;
 use super::flink_container::{FlinkContainer, FlinkContainers, service_names};
 use super::health_check::published_web_port;
+use super::host_files::{host_text, read_config, read_config_files, read_volume};
 use super::image::{ImageVersion, with_default_values};
 use super::memory_limit::MemoryLimit;
 use super::names::PROPERTIES;
@@ -14,6 +15,7 @@ use super::plugin_jar::PLUGINS_VARIABLE;
 use super::process::{ConfigSource, Disk, FlinkProcess, ImageMaker, ProcessMount};
 use super::process_variables::{Variable, read_variables};
 use super::properties;
+use super::published_images::can_be_pulled;
 use super::service_command::{command_line, started_role};
 use super::unwritable_directory::root_volume;
 use super::workload::{ContainerSetup, covers_config, image_maker, list, words};
@@ -235,10 +237,11 @@ fn share_builds(services: &mut [ComposeService], outside_builds: &[ComposeBuild]
     let built = services.iter().filter(|service| service.is_built);
     let builds: HashMap<String, Option<ComposeBuild>> = built
         .filter_map(|service| {
-            Some((
-                image_key(service.image.as_ref()?).to_owned(),
-                service.build.clone(),
-            ))
+            let image = service.image.as_ref()?;
+            // If only a client builds under this name, the others can have Flink's own image.
+            let is_certain = service.role.is_some() || !can_be_pulled(image);
+            let build = service.build.clone().filter(|_| is_certain);
+            Some((image_key(image).to_owned(), build))
         })
         .chain(outside)
         .collect();
@@ -253,14 +256,6 @@ fn share_builds(services: &mut [ComposeService], outside_builds: &[ComposeBuild]
             service.build.clone_from(build);
         }
     }
-}
-
-/// The files of `configs` at the top of a compose file, by their names.
-fn read_config_files(root: Part<'_>) -> HashMap<&str, &str> {
-    let configs = root.get("configs").into_iter().flat_map(Part::pairs);
-    let files =
-        configs.filter_map(|(name, config)| Some((name.text()?, config.get("file")?.text()?)));
-    files.collect()
 }
 
 /// The words up to the limit.
@@ -478,52 +473,6 @@ fn compose_mount(volume: Part<'_>) -> Option<ProcessMount> {
             Disk::OfContainer
         },
     })
-}
-
-/// A file or directory of the host among the volumes of a service. `None` for another volume.
-fn read_volume(volume: Part<'_>) -> Option<GivenFile> {
-    let (source, target, is_read_only) = if let Some(text) = volume.text() {
-        let text = host_text(text);
-        let mut parts = text.split(':');
-        let (source, target) = (parts.next()?.to_owned(), parts.next()?.to_owned());
-        let is_read_only = parts
-            .next()
-            .is_some_and(|mode| mode.split(',').any(|m| m == "ro"));
-        (source, target, is_read_only)
-    } else {
-        let is_read_only = volume.get("read_only").and_then(Part::text) == Some("true");
-        let text = |key: &str| volume.get(key).and_then(Part::text);
-        (
-            host_text(text("source")?),
-            text("target")?.to_owned(),
-            is_read_only,
-        )
-    };
-
-    // Another word is the name of a volume that Docker keeps.
-    let is_path = source.starts_with(['.', '/']);
-    is_path.then_some(GivenFile {
-        source,
-        target,
-        is_read_only,
-    })
-}
-
-/// Reads one of the `configs` of a service: a name, or a map with `source` and `target`.
-fn read_config(config: Part<'_>, config_files: &HashMap<&str, &str>) -> Option<GivenFile> {
-    let name = config.text().or_else(|| config.get("source")?.text())?;
-    let target = config.get("target").and_then(Part::text);
-    Some(GivenFile {
-        source: host_text(config_files.get(name)?),
-        target: target.map_or_else(|| format!("/{name}"), str::to_owned),
-        is_read_only: false,
-    })
-}
-
-/// A path of the host, with the default values of its variables.
-fn host_text(text: &str) -> String {
-    let relative = text.replace("${PWD}", ".").replace("$PWD", ".");
-    with_default_values(&relative)
 }
 
 /// Reads `build`: the context, or a map.

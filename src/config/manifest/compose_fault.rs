@@ -25,6 +25,10 @@ pub enum Refusal {
     },
     /// The value of a key is not what is `expected`: `a list`.
     WrongType { key: String, expected: &'static str },
+    /// The list in `test` of a health check begins with another word than `CMD` or `CMD-SHELL`.
+    TestWithoutKind,
+    /// A duration of a health check has no unit, or an unknown one.
+    NoDuration { key: &'static str },
     /// The repository lacks this `env_file` of a service.
     MissingEnvFile { path: String },
     /// `- NAME = value` in `environment`.

@@ -115,14 +115,50 @@ fn service_refusal(name: Part<'_>, service: Part<'_>) -> Option<(Refusal, Span)>
         let (name, _) = dependencies.find(|(_, value)| is_scalar(*value))?;
         Some(wrong_type(name, "a map with `condition`"))
     };
-    in_map.or_else(in_dependencies).or_else(|| {
-        entries(service).find_map(|(key, value)| {
-            let key_text = key.text()?;
-            let is_wrong = LISTS.contains(&key_text) && (is_scalar(value) || is_plain_map(value))
-                || COLLECTIONS.contains(&key_text) && is_scalar(value);
-            is_wrong.then(|| wrong_type(key, "a list"))
+    let in_health_check = || health_check_refusal(service.get("healthcheck")?);
+    in_map
+        .or_else(in_dependencies)
+        .or_else(in_health_check)
+        .or_else(|| {
+            entries(service).find_map(|(key, value)| {
+                let key_text = key.text()?;
+                let is_wrong = LISTS.contains(&key_text)
+                    && (is_scalar(value) || is_plain_map(value))
+                    || COLLECTIONS.contains(&key_text) && is_scalar(value);
+                is_wrong.then(|| wrong_type(key, "a list"))
+            })
         })
+}
+
+/// Checks the beginning of `test`, and the durations.
+fn health_check_refusal(check: Part<'_>) -> Option<(Refusal, Span)> {
+    const DURATIONS: [&str; 4] = ["interval", "start_interval", "start_period", "timeout"];
+    const TEST_KINDS: [&str; 3] = ["CMD", "CMD-SHELL", "NONE"];
+
+    let kind = check.get("test").and_then(|test| test.items().next());
+    let is_wrong_kind = |kind: &Part<'_>| {
+        is_scalar(*kind) && kind.text().is_some_and(|text| !TEST_KINDS.contains(&text))
+    };
+    if let Some(kind) = kind.filter(is_wrong_kind) {
+        return Some((Refusal::TestWithoutKind, kind.span()));
+    }
+
+    DURATIONS.into_iter().find_map(|key| {
+        let value = check.get(key).filter(|value| is_scalar(*value))?;
+        let refusal = Refusal::NoDuration { key };
+        is_wrong_duration(value.text()?).then(|| (refusal, value.span()))
     })
+}
+
+/// True for `10`, `5 s` and `1min`. Some versions of Docker Compose accept days and weeks.
+fn is_wrong_duration(text: &str) -> bool {
+    const UNITS: [&str; 9] = ["ns", "us", "µs", "ms", "s", "m", "h", "d", "w"];
+
+    let is_in_number = |c: char| c.is_ascii_digit() || c == '.';
+    let mut units = text.split(is_in_number).filter(|unit| !unit.is_empty());
+    text.starts_with(is_in_number)
+        && text != "0"
+        && (text.ends_with(is_in_number) || units.any(|unit| !UNITS.contains(&unit)))
 }
 
 /// Checks `networks` or `volumes` at the top of the file. `keys` are those of their entries.

@@ -278,6 +278,10 @@ pub enum FaultKind {
     MovedBitnamiImage,
     /// A compose file takes MinIO from Docker Hub or quay.io.
     MovedMinio,
+    /// A service has `build`, but Docker Compose can pull `image` instead.
+    SkippedBuild {
+        image: String,
+    },
     FailingNeighbour(NeighbourFault),
     /// The command of a service is written for a shell, and Docker Compose splits it.
     SplitCommand {

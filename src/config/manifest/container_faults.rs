@@ -170,7 +170,7 @@ fn image_and_mount_faults(containers: &FlinkContainers) -> Vec<ContainerFault> {
 
     if has_flink_service(containers) {
         faults.extend(containers.moved_neighbours.clone());
-        faults.extend(containers.command_faults.clone());
+        faults.extend(containers.service_faults.clone());
     }
     faults
 }

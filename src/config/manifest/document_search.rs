@@ -14,6 +14,7 @@ use super::object::Object;
 use super::option_map::{has_option_keys, read_json_patch, read_map};
 use super::option_text::guessed_form;
 use super::place::literal_body;
+use super::skipped_build::skipped_builds;
 use super::split_command::faults_of_commands;
 use super::template::contains_any;
 use super::{compose, workload};
@@ -67,8 +68,9 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
         if self.searches_texts && containers.refusals.is_empty() {
             containers.refusals = find_refusals(root);
             containers.moved_neighbours = moved_neighbours(root);
-            containers.command_faults = faults_of_commands(root);
-            containers.command_faults.extend(unchecked_health(root));
+            containers.service_faults = faults_of_commands(root);
+            containers.service_faults.extend(unchecked_health(root));
+            containers.service_faults.extend(skipped_builds(root));
         }
         if let Some(config) = read_json_patch(root) {
             self.found.add_json_patch(config, root_context);

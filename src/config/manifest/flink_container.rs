@@ -214,8 +214,8 @@ pub(super) struct FlinkContainers {
     pub(super) refusals: Vec<ContainerFault>,
     /// The images of other services that Docker Hub no longer has.
     pub(super) moved_neighbours: Vec<ContainerFault>,
-    /// The commands of services that Docker Compose splits in a harmful way, and the health checks.
-    pub(super) command_faults: Vec<ContainerFault>,
+    /// The faults of the commands, the health checks and the builds of all services.
+    pub(super) service_faults: Vec<ContainerFault>,
     /// The names of ports that Kubernetes refuses.
     pub(super) port_faults: Vec<ContainerFault>,
     /// What else Kubernetes refuses in the objects with these containers, or cannot mount.

@@ -57,6 +57,7 @@ mod file_mount;
 mod flink_container;
 mod health_check;
 mod heartbeats;
+mod host_files;
 mod image;
 mod image_build;
 mod image_fault;
@@ -124,6 +125,7 @@ mod service;
 mod service_command;
 mod service_fault;
 mod service_link;
+mod skipped_build;
 mod small_limit;
 mod snippet;
 mod spec_options;
@@ -229,7 +231,7 @@ pub use snippet::is_snippet;
 pub use sql_fault::SqlFault;
 pub use started::{AbsentFile, OldOperator, OwnImage, StartedProcesses};
 pub use submission::{
-    JarJob, JobClient, SubmitCommand, jars_added_to_lib, runs_python_behind_exec,
+    JarJob, JobClient, SubmitCommand, jars_added_to_lib, runs_python_behind_exec, shell_line,
 };
 pub use templated_object::{add_templated_objects, has_templated_object};
 pub use unknown_instruction::unknown_instruction;
@@ -239,7 +241,7 @@ pub use unwritable_directory::{
     HA_DIRECTORY, JAVA_TMP, LOCAL_DIRECTORIES, first_local_directory, ha_path, is_host_directory,
     is_only_for_root,
 };
-pub use wait_condition::{AwaitedCommand, HttpRequest, shell_line, starts_in_background};
+pub use wait_condition::{AwaitedCommand, HttpRequest, starts_in_background};
 pub use wait_fault::{HealthCheck, WaitFailure, Waiter};
 pub use workload_fault::{AddressMistake, PodFault, SecurityFault, WorkloadFault};
 

@@ -19,6 +19,13 @@ pub(super) fn official_version(image: &str) -> Option<ImageVersion> {
     version.filter(|_| image_maker(image) == Some(ImageMaker::Flink))
 }
 
+/// True for a name under which the Flink project publishes an image.
+pub(super) fn can_be_pulled(image: &str) -> bool {
+    !image.contains(['$', '@'])
+        && official_version(image).is_some()
+        && unpublished_tag(image).is_none()
+}
+
 /// Reports a tag with a patch release, or a version of Java or Scala, that flink-docker never had.
 pub(super) fn unpublished_tag(image: &str) -> Option<ImageFault> {
     let version = official_version(image).filter(|_| !image.contains(['$', '@']))?;

@@ -316,12 +316,19 @@ fn without_search(line: &str) -> String {
 
 /// The commands in `bash -c LINE`, or else the command itself.
 pub(super) fn simple_commands(command: &[String]) -> Vec<Vec<String>> {
-    match without_prefixes(command) {
-        [shell, flag, line, ..] if is_shell(shell) && takes_line(flag) => {
-            let lines: Vec<&str> = commands_of(line).collect();
-            split_commands(&lines.join("\n").replace("\\\n", " "))
-        }
-        _ => vec![command.to_vec()],
+    let Some(line) = shell_line(without_prefixes(command)) else {
+        return vec![command.to_vec()];
+    };
+
+    let lines: Vec<&str> = commands_of(line).collect();
+    split_commands(&lines.join("\n").replace("\\\n", " "))
+}
+
+/// LINE in `bash -c LINE`.
+pub fn shell_line(words: &[String]) -> Option<&str> {
+    match words {
+        [shell, flag, line, ..] if is_shell(shell) && takes_line(flag) => Some(line),
+        _ => None,
     }
 }
 

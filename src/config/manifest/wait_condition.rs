@@ -1,7 +1,7 @@
 //! Reads the commands that a health check or a loop of a shell repeats until they succeed.
 
-use super::called_script::{commands_of, file_name, is_shell, split_line, split_outside_quotes};
-use super::submission::{takes_line, without_prefixes};
+use super::called_script::{commands_of, file_name, split_line, split_outside_quotes};
+use super::submission::{shell_line, without_prefixes};
 use super::template::contains_any;
 
 /// Further loops of a script, and further commands of a condition, are not read.
@@ -127,7 +127,7 @@ impl AwaitedCommand {
             && words.any(|word| word.contains("/dev/tcp/"))
     }
 
-    /// `None` for another program, an address with a variable, and flags that change the request.
+    /// `None` for another program, several addresses, an address with a variable, and flags that change the request.
     pub fn request(&self) -> Option<HttpRequest<'_>> {
         const CHANGING_FLAGS: [&str; 7] = [
             "--connect-to",
@@ -159,7 +159,11 @@ impl AwaitedCommand {
         };
         // curl prints the headers of a failed request, too.
         let pipes_headers = self.is_piped && (is_head || has_letter('i') || has_flag("--include"));
-        let (host, port, path) = words().find_map(split_address)?;
+        // With several addresses, the last one can decide.
+        let mut addresses =
+            words().filter(|word| word.contains("://") || split_address(word).is_some());
+        let address = addresses.next().filter(|_| addresses.next().is_none())?;
+        let (host, port, path) = split_address(address)?;
         Some(HttpRequest {
             host,
             port,
@@ -167,14 +171,6 @@ impl AwaitedCommand {
             is_head,
             fails_with_404: fails_with_404 && !pipes_headers,
         })
-    }
-}
-
-/// LINE in `bash -c LINE`.
-pub fn shell_line(words: &[String]) -> Option<&str> {
-    match words {
-        [shell, flag, line, ..] if is_shell(shell) && takes_line(flag) => Some(line),
-        _ => None,
     }
 }
 
@@ -201,7 +197,8 @@ fn loop_condition(statement: &str) -> Option<&str> {
 }
 
 fn has_closed_quotes(text: &str) -> bool {
-    text.matches(['"', '\'']).count().is_multiple_of(2)
+    // A further line break only ends a part if it is outside of quotes.
+    split_outside_quotes(&format!("{text}\n"), "\n").last() == Some("")
 }
 
 /// False if the last of these statements is in an `if`, a `case`, or a function that `script` does
