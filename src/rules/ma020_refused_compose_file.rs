@@ -197,7 +197,11 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
         ),
         Refusal::WrongType { key, expected } => (
             format!("`{key}` is not {expected}: Docker Compose refuses the file"),
-            format!("write {expected} below it, or delete it"),
+            if *expected == "a list" {
+                "write each entry in a line below it, behind `- `; delete the key if it has none".to_owned()
+            } else {
+                format!("write {expected} below it, or delete it")
+            },
         ),
         Refusal::TestWithoutKind => (
             "the list in `test` does not begin with `CMD` or `CMD-SHELL`: Docker Compose refuses the file".to_owned(),

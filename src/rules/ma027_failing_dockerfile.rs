@@ -71,7 +71,7 @@ that could build this Dockerfile.
 
 A service without `build` has a Dockerfile, too, if another file of the Git repository builds exactly its `image`, for example
 with `docker build -t NAME`. Other rules then check the service like one with `build`, and this rule reports wrong packages
-for PyFlink at `image`.
+for PyFlink at `image`. A name of Flink's own images counts if a script or a page near the compose file builds it.
 
 ## Why it matters
 The build fails. Without `--fail`, curl saves the error page as the jar: the build then succeeds, and the jobs fail.

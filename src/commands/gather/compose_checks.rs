@@ -145,12 +145,17 @@ fn has_compose_name(path: &str) -> bool {
     name.starts_with("docker-compose") || name.starts_with("compose.")
 }
 
+/// True for the file that Docker Compose reads without `-f`.
+fn has_default_name(path: &Path) -> bool {
+    path.file_stem()
+        .is_some_and(|stem| stem == "compose" || stem == "docker-compose")
+}
+
 /// True for the file that `docker compose up` reads in a repository, if no other file can give
 /// its services a command.
 fn is_only_compose_file(file: &ConfigFile, path: &Path) -> bool {
     let bounds = &file.bounds;
-    path.file_stem()
-        .is_some_and(|stem| stem == "compose" || stem == "docker-compose")
+    has_default_name(path)
         && root_above(path, bounds).is_some()
         && read_text(path).is_some_and(|text| {
             !contains_any(&text, &["extends", "include:", "/docker-entrypoint.sh"])
@@ -177,6 +182,10 @@ fn is_confirmed(
     match &fault.kind {
         // The values of a chart can have the same form.
         FaultKind::RefusedFile(Refusal::MissingServicesKey) => has_compose_name(&text.name),
+        // Docker Compose checks the types in the first file before it merges another one.
+        FaultKind::RefusedFile(Refusal::WrongType { .. }) if path.is_some_and(has_default_name) => {
+            true
+        }
         FaultKind::RefusedFile(Refusal::Undefined { name, .. }) => path.is_some_and(|path| {
             !is_defined_elsewhere(path, name, bounds) || is_used_alone(path, bounds)
         }),

@@ -1,7 +1,7 @@
 //! Finds health checks and loops in a compose file that wait for a command which always fails.
 
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::files_around::{any_file_around, is_script};
+use super::files_around::may_replace_flink_image;
 use super::readers::find_service;
 use super::started_command::StartedCommand;
 use crate::config::manifest::{
@@ -139,19 +139,11 @@ impl<'a> WaitingService<'a> {
 
     /// True for an image of the Flink project without Alpine, and for one that is built on it.
     fn has_programs_of_base(&self) -> bool {
-        let builds_with_its_name =
-            |text: &str| contains_any(text, &["-t flink:", "-t apache/flink:"]);
         let container = &self.container;
         container
             .official_base()
             .is_some_and(|base| !base.image.contains("alpine"))
-            && (container.is_built
-                || !any_file_around(
-                    &container.path,
-                    self.bounds,
-                    is_script,
-                    builds_with_its_name,
-                ))
+            && (container.is_built || !may_replace_flink_image(&container.path, self.bounds))
     }
 
     fn missing_program(&self, program: &str) -> Option<WaitFailure> {

@@ -34,6 +34,7 @@ pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<Fault
 
     let (root, code) = (repository_root(file)?, JobCode::around(file));
     let own = own_jobs(&code, check, project_of(&path)?, &services);
+    let own = own.filter(|job| !is_other_application(job, &services));
     let jobs = without_namesakes(own.collect(), &services).filter_map(|job| {
         let name = job.strip_prefix(&root).ok()?.display().to_string();
         Some((name, without_block_comments(&read_text(job)?)))
@@ -76,6 +77,29 @@ fn unfinished_files(
             && streams_into_files(&without_comments(text))
     })?;
     (!may_turn_checkpoints_on(root)).then_some(JobFault::UnfinishedFiles { job_file })
+}
+
+/// True if each JobManager starts one class with `standalone-job`, and `job` is another program.
+/// Such a cluster accepts no further jobs.
+fn is_other_application(job: &Path, services: &[&DescribedContainer]) -> bool {
+    let starts_other = |service: &&DescribedContainer| {
+        let class = service
+            .process
+            .as_ref()
+            .and_then(|process| process.job_class.as_deref());
+        let name = job.file_stem().unwrap_or_default().to_string_lossy();
+        class.is_some_and(|class| !class.contains('$') && !class.contains(&*name))
+    };
+
+    let mut job_managers = services
+        .iter()
+        .copied()
+        .filter(|service| service.starts_job_manager())
+        .peekable();
+    job_managers.peek().is_some()
+        && job_managers.all(|service| starts_other(&service))
+        && has_extension(job, &["java"])
+        && read_text(job).is_some_and(|code| code.contains("void main("))
 }
 
 /// Leaves out a job if the containers get another one with its name. Commands then mean that one.

@@ -525,20 +525,42 @@ pub(super) fn constant_directory(job_text: &str) -> Option<String> {
         .last()
         .filter(|_| !runs_in_editor(&text))?;
     let name = call.rsplit('(').next()?.split([',', ')']).next()?.trim();
-    if name.is_empty() || !name.chars().all(|c| c.is_ascii_uppercase() || c == '_') {
+    if name.is_empty() || !name.chars().all(|c| c.is_ascii_alphabetic() || c == '_') {
         return None;
     }
 
-    let assignment = format!("{name} = ");
-    let patterns = [assignment.as_str()];
-    let mut definitions = lines_with(&text, &patterns);
-    let (definition, None) = (definitions.next()?, definitions.next()) else {
+    let patterns = [name];
+    let mut definitions = lines_with(&text, &patterns).filter_map(|line| {
+        let (before, rest) = line.split_once(name)?;
+        Some((before, rest.trim_start().strip_prefix("= ")?))
+    });
+    let ((before, value), None) = (definitions.next()?, definitions.next()) else {
         return None;
     };
 
-    let (before, value) = definition.split_once(&assignment)?;
     let is_whole_name = before.is_empty() || before.ends_with(' ');
-    fixed_directory(&call.replacen(name, value, 1)).filter(|_| is_whole_name)
+    let is_constant =
+        !name.contains(char::is_lowercase) || contains_any(before, &["final ", "val "]);
+    let value = in_flink_home(value).unwrap_or_else(|| value.to_owned());
+    let (start, end) = call.rsplit_once(name)?;
+    fixed_directory(&format!("{start}{value}{end}")).filter(|_| is_whole_name && is_constant)
+}
+
+/// `"file:///opt/flink/x"` for code that appends `/x` to the working directory. Flink's images start
+/// each command there.
+fn in_flink_home(value: &str) -> Option<String> {
+    const WORKING_DIRECTORY: &str = "System.getProperty(\"user.dir\")";
+
+    let code = value.replace(' ', "");
+    let (before, after) = code.trim_end_matches(';').split_once(WORKING_DIRECTORY)?;
+    let path = match (before, after) {
+        ("\"file://\"+", _) => after.strip_prefix("+\"")?,
+        (_, ")") => before
+            .strip_prefix("String.format(\"file://%s")?
+            .strip_suffix(',')?,
+        _ => return None,
+    };
+    Some(format!("\"file:///opt/flink{path}"))
 }
 
 /// True if a text in this code can be the default of a setting.

@@ -2,7 +2,7 @@
 //! outside of the compose file: with `docker build -t NAME`, for example.
 
 use super::cache::Cache;
-use super::files_around::{is_script, is_yaml};
+use super::files_around::{is_script, is_yaml, may_replace_flink_image};
 use super::image_source::ProjectImages;
 use super::plain_path::path_from;
 use super::project_files::{ProjectFiles, root_above};
@@ -11,6 +11,7 @@ use crate::config::manifest::{
     ComposeBuild, ComposeService, read_services, read_services_with_builds,
 };
 use crate::io::Bounds;
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -39,7 +40,11 @@ fn outside_builds(
     services: &[ComposeService],
     bounds: &Bounds,
 ) -> Option<Vec<ComposeBuild>> {
-    let names: BTreeSet<&str> = services.iter().filter_map(own_image).collect();
+    let replaces_official = LazyCell::new(|| may_replace_flink_image(path, bounds));
+    let own = services
+        .iter()
+        .filter(|service| !service.has_official_image || *replaces_official);
+    let names: BTreeSet<&str> = own.filter_map(unbuilt_image).collect();
     if names.is_empty() {
         return None;
     }
@@ -66,8 +71,8 @@ fn outside_builds(
     Some(builds.collect())
 }
 
-/// The image of a service that can have Flink, unless Compose builds it or Flink publishes it.
-fn own_image(service: &ComposeService) -> Option<&str> {
+/// The image of a service that can have Flink, unless Compose builds it.
+fn unbuilt_image(service: &ComposeService) -> Option<&str> {
     let image = service.image.as_deref()?;
     let mut command = service.variables.command.iter();
     let may_have_flink = image.contains("flink")
@@ -75,8 +80,7 @@ fn own_image(service: &ComposeService) -> Option<&str> {
         || service.variables.has_properties
         || command.any(|word| word == "jobmanager" || word == "taskmanager");
 
-    let is_own = !service.is_built && !service.has_official_image && !image.contains('$');
-    (may_have_flink && is_own).then_some(image)
+    (may_have_flink && !service.is_built && !image.contains('$')).then_some(image)
 }
 
 /// The inner value is `None` if the repository is too large.

@@ -425,9 +425,13 @@ fn read_setup(service: Part<'_>) -> ContainerSetup<'_> {
         entrypoint: words(service.get("entrypoint")),
         arguments: words(service.get("command")),
         variables: read_variables(service.get("environment")),
-        // CF018 reports a variable that is a map.
+        // CF018 reports a variable that is a map, and MA020 a text in place of the list.
         has_unseen_variables: service.get("env_file").is_some()
             || service.get("extends").is_some()
+            || service
+                .get("environment")
+                .and_then(Part::text)
+                .is_some_and(|text| text.contains('='))
             || list(service, "environment").any(Part::is_map),
     }
 }

@@ -30,6 +30,8 @@ pub enum OtherForm {
     InContainer(String),
     /// Into the FlinkDeployment that runs a session job.
     InCluster,
+    /// Directly into `resource`, which has no `requests` and `limits`.
+    Size,
 }
 
 impl OtherForm {
@@ -37,6 +39,10 @@ impl OtherForm {
     pub(super) fn of(prefix: &str, name: &str) -> Option<Self> {
         if !prefix.starts_with("spec.") || prefix.contains("ingress.") {
             return None;
+        }
+
+        if prefix.ends_with(".resource.") && ["limits", "requests"].contains(&name) {
+            return Some(Self::Size);
         }
 
         let letters = name.to_ascii_lowercase().replace(['-', '_', '.'], "");
