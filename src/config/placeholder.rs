@@ -32,10 +32,11 @@ fn names_its_source(value: &str) -> bool {
     let inner = value
         .strip_prefix('<')
         .and_then(|rest| rest.strip_suffix('>'));
-    inner.is_some_and(|words| {
-        words
-            .split([' ', '-', '_'])
-            .any(|word| word.eq_ignore_ascii_case("by"))
+    let words = inner.unwrap_or("").to_lowercase().replace(['-', '_'], " ");
+    words.split_once(" by ").is_some_and(|(action, source)| {
+        ["configured", "filled", "generated", "set"].contains(&action)
+            && !source.contains("you")
+            && !source.contains("user")
     })
 }
 

@@ -315,7 +315,13 @@ impl<'a> MavenProject<'a> {
                 || node.has_tag_name("inherited")
                 || node.attributes().len() > 0
         };
-        if !self.has_all_parents()
+        let of_plugin = |name| {
+            compilers
+                .iter()
+                .find_map(|plugin| child(child(*plugin, "configuration")?, name))
+        };
+        // An unknown parent can set everything but the plugin's own `release`.
+        if !self.has_all_parents() && of_plugin("release").is_none()
             || compilers.iter().flat_map(Node::descendants).any(is_unusual)
             || [COMPILER, "maven.compiler.release", "maven.compiler.target"]
                 .iter()
@@ -325,10 +331,7 @@ impl<'a> MavenProject<'a> {
         }
 
         let settings = ["release", "target"].into_iter().filter_map(|name| {
-            let of_plugin = compilers
-                .iter()
-                .find_map(|plugin| child(child(*plugin, "configuration")?, name));
-            of_plugin.or_else(|| self.property(&format!("maven.compiler.{name}")))
+            of_plugin(name).or_else(|| self.property(&format!("maven.compiler.{name}")))
         });
         // Old versions of the plugin read `target`, and new ones prefer `release`.
         common_value(

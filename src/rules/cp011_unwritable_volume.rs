@@ -23,8 +23,8 @@ reports a directory
 - on a named volume, if the image has no directory at the place of the volume,
 - in a directory beside the compose file that does not exist.
 
-The code of a job can name the directory for checkpoints, too, also with a constant of the same file. The rule then also reports
-a missing directory below a mount of `./`, because the checkout belongs to the user who cloned it.
+The code of a job can name the directory for checkpoints, too, also with a constant of the same file, which can begin with Java's
+`user.dir`. The rule then also reports a missing directory below a mount of `.`, because the checkout belongs to the user who cloned it.
 
 The same holds for the directories without which a process does not start: `io.tmp.dirs`, `blob.storage.directory`,
 `web.upload.dir` or else `web.tmpdir`, `process.working-dir` and `taskmanager.state.local.root-dirs`. These are also reported

@@ -15,7 +15,8 @@ The jobs in the project of a compose file. The rule reports the first that has a
 `FileSink`, a `StreamingFileSink` or a table with the connector `filesystem`.
 
 The rule is silent if any job, script or configuration of the repository can turn checkpoints on, and for images that are
-not based on Flink's own. With `standalone-job --job-classname`, other programs in Java do not count.
+not based on Flink's own. With `standalone-job --job-classname`, a program that nothing calls or names does not count, in a repository
+with up to 30 jobs.
 
 ## Why it matters
 While a job runs, Flink finishes its files only at a checkpoint. Until then, they have hidden names with `.inprogress`.

@@ -62,7 +62,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         .iter()
         .partition(|field| field.correction == Correction::UseReleased);
 
-    // Fields that belong below the same key are one mistake: a wrong indentation, or the form of a pod.
+    // Fields that belong below the same key are one mistake: a wrong indentation, or
+    // the form of a pod's resources.
     let target = |field: &UnknownField| match &field.correction {
         Correction::Move(place) => Some(place.rsplit_once('.')?.0.to_owned()),
         Correction::Rewrite(OtherForm::Size) => Some("resource".to_owned()),
@@ -130,7 +131,7 @@ fn other_form_text(subject: &Subject<'_>, form: &OtherForm) -> String {
             format!("move it into the container `flink-main-container` in `{path}`")
         }
         OtherForm::Size => {
-            "write `cpu` as a number and `memory` directly below `resource`, as in `{cpu: 0.5, memory: 2g}`; in a chart, do not copy the resources of a pod there".to_owned()
+            "replace `requests` and `limits` by a number in `cpu` and a size in `memory`, as in `resource: {cpu: 0.5, memory: 2g}`".to_owned()
         }
         OtherForm::InCluster => {
             "move it to the FlinkDeployment that `spec.deploymentName` names: a session job has no pods of its own".to_owned()

@@ -20,7 +20,7 @@ Compose files that start Flink:
   warning, because version 1.29 reads such a file unless it has `version`. fctl checks the containers only below `services`.
 - A key is misspelt or at the wrong place, for example a service below `networks`.
 - `ports`, `volumes`, `environment` or a similar key is empty, or has a single value instead of a list.
-- An entry in the map of `depends_on` is empty.
+- An entry in the map of `depends_on` is empty, or one in the list of `environment` is written as `- NAME: value`.
 - In a `healthcheck`, a duration has no valid unit, or the list in `test` does not begin with `CMD`, `CMD-SHELL` or `NONE`.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a file beside or above it can use
@@ -195,21 +195,16 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             format!("{parent} cannot have the key {key}: Docker Compose refuses the file"),
             help.clone(),
         ),
-        Refusal::WrongType { key, expected } => (
-            format!("`{key}` is not {expected}: Docker Compose refuses the file"),
-            if *expected == "a list" {
-                "write each entry in a line below it, behind `- `; delete the key if it has none".to_owned()
-            } else {
-                format!("write {expected} below it, or delete it")
-            },
-        ),
+        Refusal::WrongType { key, expected } => type_message_and_help(key, expected),
+        Refusal::MapAsVariable { is_option: true } => map_message_and_help(OPTION_HELP),
+        Refusal::MapAsVariable { is_option: false } => map_message_and_help(VARIABLE_HELP),
         Refusal::TestWithoutKind => (
             "the list in `test` does not begin with `CMD` or `CMD-SHELL`: Docker Compose refuses the file".to_owned(),
-            "write the command as one text, as in `test: curl -f http://localhost:8081`".to_owned(),
+            "write the command as one string, as in `test: curl -f http://localhost:8081`".to_owned(),
         ),
         Refusal::NoDuration { key } => (
             format!("`{key}` is not a duration: Docker Compose refuses the file"),
-            "write a number and `s`, `m` or `h` without a blank, such as `30s`".to_owned(),
+            "write a number and `s`, `m` or `h` without a space, such as `30s`".to_owned(),
         ),
         Refusal::DoubleKey { key } => (
             format!("{key} stands twice in the same map: Docker Compose refuses the file"),
@@ -247,6 +242,28 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
         } => undefined_message_and_help(service, section, name, defined),
         Refusal::Image(fault) => image_message_and_help(fault, "Docker Compose"),
     }
+}
+
+const OPTION_HELP: &str = "for an option of Flink, write `- |`, below it `FLINK_PROPERTIES=`, and then each `key: value` without a dash; otherwise write `- name=value`";
+const VARIABLE_HELP: &str =
+    "write `- NAME=value`; if the value contains `: `, also put the entry in quotes";
+
+fn map_message_and_help(help: &str) -> (String, String) {
+    let message =
+        "YAML reads this entry of `environment` as a map: Docker Compose refuses the file";
+    (message.to_owned(), help.to_owned())
+}
+
+fn type_message_and_help(key: &str, expected: &str) -> (String, String) {
+    let help = if key == "environment" {
+        "write `- ` in front of each variable, and `- |` above one with several lines; delete the key if it has none".to_owned()
+    } else {
+        format!("write {expected} below it, or delete it")
+    };
+    (
+        format!("`{key}` is not {expected}: Docker Compose refuses the file"),
+        help,
+    )
 }
 
 fn port_message_and_help(port: u16, [first, second]: &[String; 2]) -> (String, String) {

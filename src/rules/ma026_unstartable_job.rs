@@ -53,7 +53,8 @@ If Maven or Gradle builds the jar in the same repository, the rule also checks t
 - A job in Java that is compiled for a newer Java than the image has. Tags without `-java` have Java 8 up to Flink 1.14, 11 up to
   1.20, and then 17. If no command names the jar, the JobManager's Java must be too old for all jobs around its compose file.
   A job in Kotlin counts if Gradle builds it.
-  The rule is silent if a profile or a parent outside of the repository can choose the version.
+  The rule is silent if a profile or a parent outside of the repository can choose the version. A parent cannot change the
+  `release` in the configuration of the compiler plugin.
 
 Both checks leave out repositories with more than 100 builds, 1,000 source files, or 1,000 scripts, pages and YAML files.
 

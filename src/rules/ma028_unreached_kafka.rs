@@ -17,9 +17,8 @@ The addresses of Kafka in the jobs around a compose file. The rule reports the f
   (for the image `wurstmeister/kafka`, `KAFKA_ADVERTISED_HOST_NAME` counts, too, and for Redpanda `--advertise-kafka-addr`);
 - a broker that has no network in common with the TaskManager, if the job is submitted or mounted;
 - a name that no service has;
-- `localhost`, if a command submits this job to the containers, if a page says to upload it in the web UI, or if the containers get its
-  jar or SQL file. Other jobs can be meant for the developer's machine. If another job has a working address, a command in a container
-  must name this one.
+- `localhost`, if a command submits this job to the containers, or if they get its jar or SQL file. Other jobs can be meant for the
+  developer's machine. If another job has a working address, a command in a container must name this one.
 
 The last two count only at ports that people give to Kafka: 9091 to 9099, 19092, 29092 and the like. The help names other jobs with
 the same address.

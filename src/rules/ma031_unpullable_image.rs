@@ -27,7 +27,9 @@ Bitnami moved these tags to `bitnamilegacy` in 2025. `minio/minio` and `minio/mc
 September 2026 (see pull request 1463 of testcontainers/testcontainers-node). So do these images on `quay.io`:
 several projects, such as makeplane/plane, report that it now demands a login for them.
 
-fctl asks no registry. The rule is silent for placeholders, and if the project can replace or build the image.
+fctl asks no registry. The rule is silent for placeholders, and if the project can replace or build the image. For Kafka, ZooKeeper and
+MinIO, a merged compose file only counts if it changes the image of that service, or can turn the service off. The default in
+`${NAME:-image}` counts unless a script, a page or `.env` gives the variable another value.
 
 ## Why it matters
 The API server accepts the object, so `kubectl apply` succeeds. No container starts. A compose file with a local

@@ -11,9 +11,9 @@ pub(super) static RULE: Rule = Rule {
     summary: "A service has `build` and the name of Flink's image: Docker Compose pulls that image and skips the Dockerfile",
     explain: "\
 ## What it checks
-Services of a compose file that have both `build` and an `image` that the Flink project publishes. The rule is silent if the service has
-`pull_policy`, if Docker Compose can merge the file with another one, and if a script or a page builds images, as with
-`docker compose up --build`.
+Services of a compose file that have both `build` and an `image` that the Flink project publishes. The rule is silent if a service with
+`build` has `pull_policy`, and if Docker Compose can merge the file with another one. It is also silent in `.devcontainer`, and if a script
+or a page builds images, as with `docker compose up --build`.
 
 ## Why it matters
 Beside `build`, `image` names the result, and not the base. `docker compose up` only builds if it neither has nor can pull an image with
@@ -48,6 +48,6 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         findings
             .at(Severity::Warning, fault.place, message)
             .also(fault.other_places.iter().copied(), "the same here")
-            .help("write a name of your own, such as `my-flink`, in each service that needs the Dockerfile");
+            .help("set `image` to a name of your own, such as `my-flink`, in each service that needs the Dockerfile");
     }
 }

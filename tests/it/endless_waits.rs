@@ -3,6 +3,7 @@
 
 use crate::given_files::{repository, validate};
 use crate::setup_faults::{assert_finding, cluster};
+use crate::support::fctl;
 
 const HEALTHY: &str = "    depends_on: {boss: {condition: service_healthy}}\n";
 const HEAD: &str = "which a JobManager answers with 404";
@@ -267,5 +268,28 @@ fn docker_compose_refuses_a_test_without_cmd_and_a_duration_without_a_unit() {
     ] {
         let text = cluster(&format!("healthcheck: {{{check}}}"));
         assert_finding("MA020", &[("compose.yaml", &text)], expected);
+    }
+}
+
+#[test]
+fn docker_compose_does_not_check_the_test_of_an_inactive_service() {
+    let text = cluster("") + "  db: {image: db, profiles: [db], healthcheck: {test: [ping]}}\n";
+    assert_finding("MA020", &[("compose.yaml", &text)], "");
+}
+
+#[test]
+fn a_snippet_masks_an_address_that_can_have_a_secret() {
+    for (address, is_shown) in [
+        ("http://localhost:8081/config", true),
+        ("localhost:8081/?key=h7kq2", false),
+    ] {
+        let text = checked_cluster(&format!("wget --spider {address}"), "");
+        let directory = repository(&[("compose.yaml", &text)]);
+        let report = fctl(["validate", "compose.yaml"])
+            .dir(directory.path())
+            .run()
+            .stdout;
+        assert!(report.contains("MA039"), "{report}");
+        assert_eq!(report.contains(address), is_shown, "{report}");
     }
 }

@@ -362,7 +362,7 @@ fn variables_beside_a_config_map() {
 fn an_image_that_another_service_builds() {
     let mounts = "    volumes: ['./flink-conf.yaml:/opt/flink/conf/flink-conf.yaml']\n";
     let compose = format!(
-        "services:\n  boss:\n    build: .\n    image: flink:1.20\n    command: jobmanager\n{mounts}  crane:\n    image: flink:1.20\n    command: taskmanager\n{mounts}"
+        "services:\n  boss:\n    build: .\n    image: flink:1.20\n    pull_policy: build\n    command: jobmanager\n{mounts}  crane:\n    image: flink:1.20\n    command: taskmanager\n{mounts}"
     );
     let directory = repository(&[
         ("compose.yaml", &compose),

@@ -312,3 +312,19 @@ fn a_script_above_can_repeat_the_java_version() {
     assert!(check("subprojects { targetCompatibility = 17 }"));
     assert!(!check("subprojects { options.release = 11 }"));
 }
+
+#[test]
+fn an_unknown_parent_cannot_change_the_release_of_the_plugin() {
+    for (setting, is_known) in [("release", true), ("target", false)] {
+        let content = format!(
+            "<parent><artifactId>elsewhere</artifactId></parent><build><plugins><plugin>\
+             <artifactId>maven-compiler-plugin</artifactId>\
+             <configuration><{setting}>17</{setting}></configuration></plugin></plugins></build>"
+        );
+        assert_eq!(
+            is_too_new_for_11(&[("wren/pom.xml", &pom(&content))]),
+            is_known,
+            "{setting}"
+        );
+    }
+}

@@ -30,6 +30,7 @@ mod compose_extends;
 mod compose_samples;
 mod compose_services;
 mod connectors;
+mod default_images;
 mod deploy_steps;
 mod deployment_images;
 mod diff;

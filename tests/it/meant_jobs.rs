@@ -1,6 +1,5 @@
 //! Which jobs run on the cluster of a compose file, and which image that cluster has.
 
-use crate::job_code::BROKER;
 use crate::setup_faults::{assert_finding, cluster};
 
 const JOB_FILE: &str = "src/main/java/shop/Orders.java";
@@ -14,44 +13,23 @@ fn job(code: &str) -> String {
 }
 
 #[test]
-fn a_page_can_say_to_upload_the_job() {
-    let compose = cluster("") + BROKER;
-    let job = job("source.setBootstrapServers(\"localhost:9092\");");
-
-    for (page, expected) in [
-        ("Choose Submit New Job.", "broker:29092"),
-        ("Open localhost:8081 and upload the jar.", "broker:29092"),
-        ("The dashboard is at localhost:8081.", ""),
-        ("Choose Submit New Job, or start it in your IDE.", ""),
-    ] {
-        let files = [
-            ("compose.yaml", compose.as_str()),
-            (JOB_FILE, &job),
-            ("README.md", page),
-        ];
-        assert_finding("MA028", &files, expected);
-    }
-}
-
-#[test]
 fn an_application_runs_only_its_own_class() {
     let job = job("KafkaSource.builder();\nstream.sinkTo(FileSink.forRowFormat(a, b).build());");
 
-    for (command, expected) in [
-        ("jobmanager", "never finishes"),
-        (
-            "standalone-job --job-classname shop.Orders",
-            "never finishes",
-        ),
-        ("standalone-job --job-classname shop.Bills", ""),
+    for (class, code, expected) in [
+        ("Orders", "", "never finishes"),
+        ("Bills", "Orders.main(args);", "never finishes"),
+        ("Bills", "", ""),
     ] {
+        let command = format!("command: standalone-job --job-classname shop.{class}");
         let compose = cluster("volumes: [./target:/opt/flink/usrlib]")
-            .replace("command: jobmanager", &format!("command: {command}"));
-        assert_finding(
-            "CP012",
-            &[("compose.yaml", &compose), (JOB_FILE, &job)],
-            expected,
-        );
+            .replace("command: jobmanager", &command);
+        let files = [
+            ("compose.yaml", compose.as_str()),
+            (JOB_FILE, &format!("{job}class Orders {{}}")),
+            ("src/main/java/shop/Bills.java", code),
+        ];
+        assert_finding("CP012", &files, expected);
     }
 }
 
@@ -81,7 +59,7 @@ fn a_job_can_keep_checkpoints_below_its_working_directory() {
     ] {
         let job = job(&format!(
             "{start} String place  = {value};\nenv.enableCheckpointing(5000);\n\
-             env.getCheckpointConfig().setCheckpointStorage(place);"
+             env.getCheckpointConfig().setCheckpointStorage(place); // a local place"
         ));
         assert_finding(
             "CP011",
@@ -108,4 +86,16 @@ fn a_script_can_build_an_image_with_the_name_of_flinks_own() {
         ];
         assert_finding("MA024", &files, expected);
     }
+}
+
+#[test]
+fn a_dot_mounts_the_checkout() {
+    let job =
+        job("env.enableCheckpointing(5000);\nconfig.setCheckpointStorage(\"file:///shop/state\");");
+    let compose = cluster("volumes: ['.:/shop']") + "    volumes: ['.:/shop']\n";
+    assert_finding(
+        "CP011",
+        &[("compose.yaml", &compose), (JOB_FILE, &job)],
+        "./state",
+    );
 }

@@ -15,6 +15,8 @@ fn only_a_published_name_is_pulled() {
         ("flink:1.20.1-python", "build: .", ""),
         ("flink:1.17.2-java17", "build: .", ""),
         ("flink:${TAG}", "build: .", ""),
+        ("flink:2.1-SNAPSHOT", "build: .", ""),
+        ("flink:1.0.0", "build: .", ""),
         ("my-flink", "build: .", ""),
     ] {
         let text = cluster(lines).replace("flink:1.20.1", image);
@@ -28,6 +30,7 @@ fn a_script_or_a_page_can_ask_for_the_build() {
     for (name, content, expected) in [
         ("README.md", "Run `docker compose up -d`.", PULLS),
         ("README.md", "Run `docker compose up --build`.", ""),
+        ("bin/up", "docker compose up --build", ""),
         ("Makefile", "up:\n\t$(DC) build\n", ""),
         ("docs/start/local.md", "docker-compose \\\n build", ""),
     ] {

@@ -230,3 +230,18 @@ fn a_table_with_unpaired_signs_is_not_passed() {
         );
     }
 }
+
+#[test]
+fn a_watermark_needs_a_timestamp() {
+    let lines = include_str!("../../fixtures/sql-watermarks.tsv").lines();
+    for (verdict, columns) in lines.filter_map(|line| line.split_once('\t')) {
+        let found = check_statement(&format!(
+            "CREATE TABLE t ({columns}) WITH ('connector' = 'kafka')"
+        ));
+        assert_eq!(
+            found.contains("a watermark needs"),
+            verdict == "refused",
+            "{columns}"
+        );
+    }
+}

@@ -150,5 +150,7 @@ fn a_value_can_say_what_replaces_it() {
         rules("flink-conf.yaml", &text, "error")
     };
     assert_eq!(errors("<set_by_wren>"), [""; 0]);
-    assert_eq!(errors("<your_number>"), ["KY004"]);
+    for value in ["<your_number>", "<replace-by-a-number>", "<set by you>"] {
+        assert_eq!(errors(value), ["KY004"], "{value}");
+    }
 }

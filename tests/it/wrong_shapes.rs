@@ -1,7 +1,9 @@
 //! Keys whose values have the form that another program wants.
 
+use crate::given_files::repository;
 use crate::plain_pods::findings;
 use crate::setup_faults::{assert_finding, cluster};
+use crate::support::fctl;
 
 #[test]
 fn a_text_in_place_of_the_variables_is_one_mistake() {
@@ -9,19 +11,22 @@ fn a_text_in_place_of_the_variables_is_one_mistake() {
         "[JOB_MANAGER_RPC_ADDRESS=boss]",
         "JOB_MANAGER_RPC_ADDRESS=boss",
     );
-    assert_finding("MA020", &[("compose.yaml", &text)], "behind `- `");
+    assert_finding("MA020", &[("compose.yaml", &text)], "write `- ` in front");
     assert_finding("XF009", &[("compose.yaml", &text)], "");
 }
 
 #[test]
-fn a_later_file_cannot_correct_a_type_in_the_first_one() {
-    let text = cluster("links: worker");
-    for (name, files, expected) in [
-        ("compose.yaml", "-f compose.yaml -f more.yaml", "not a list"),
-        ("more.yaml", "-f compose.yaml -f more.yaml", ""),
+fn a_variable_in_a_list_has_no_colon() {
+    for (entry, expected) in [
+        ("TZ: UTC", "write `- NAME=value`"),
+        ("JAVA_OPTS=-Da: b", "in quotes"),
+        ("rest.port: 8081", "below it `FLINK_PROPERTIES=`"),
+        ("'JAVA_OPTS=-Da: b'", ""),
+        ("{variables}", ""),
+        ("FLINK_PROPERTIES=rest.port: 8081", ""),
     ] {
-        let script = format!("docker compose {files} up");
-        assert_finding("MA020", &[(name, &text), ("up.sh", &script)], expected);
+        let text = cluster(&format!("environment:\n    - {entry}"));
+        assert_finding("MA020", &[("compose.yaml", &text)], expected);
     }
 }
 
@@ -39,8 +44,25 @@ spec:
 ";
     let found = findings(&[("wren.yaml", text)]);
     assert_eq!(
-        found.matches("directly below `resource`").count(),
+        found.matches("replace `requests` and `limits`").count(),
         1,
         "{found}"
     );
+}
+
+#[test]
+fn a_report_shows_no_value_of_a_refused_list() {
+    for entries in ["A=h7kq2\n    - B: h7kq2\n    - C: h7kq2", "A=h7kq2: h7kq2"] {
+        let text =
+            cluster("") + &format!("  db:\n    image: db\n    environment:\n    - {entries}\n");
+        let directory = repository(&[("compose.yaml", &text)]);
+        let report = fctl(["validate", "compose.yaml"])
+            .dir(directory.path())
+            .run()
+            .stdout;
+        assert!(
+            report.contains("as a map") && !report.contains("h7kq2"),
+            "{report}"
+        );
+    }
 }

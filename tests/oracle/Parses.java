@@ -2,12 +2,13 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 
 /**
- * Gives statements to the parser of Flink SQL. It runs none of them.
+ * Gives statements to the parser of Flink SQL. It starts no job.
  *
  * <p>Standard input: a statement a line, or `reserved`. Standard output: a line each with `parsed` or `refused`, or with all
- * keywords that no column can have as its name.
+ * keywords that no column can have as its name. For `columns LIST`, the answer says whether a table with them is `usable` or `refused`.
  */
 public final class Parses {
     private static final String API = "org.apache.flink.table.api.";
@@ -19,11 +20,16 @@ public final class Parses {
 
         Class<?> settings = Class.forName(API + "EnvironmentSettings");
         Object defaults = call(settings.getMethod("newInstance").invoke(null), "build");
-        Object parser = call(Class.forName(API + "TableEnvironment").getMethod("create", settings).invoke(null, defaults), "getParser");
+        Object tables = Class.forName(API + "TableEnvironment").getMethod("create", settings).invoke(null, defaults);
+        Object parser = call(tables, "getParser");
 
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, "UTF-8"));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
-            answers.println(line.equals("reserved") ? reservedWords(parser) : parse(parser, line));
+            if (line.startsWith("columns ")) {
+                answers.println(query(tables, line.substring("columns ".length())));
+            } else {
+                answers.println(line.equals("reserved") ? reservedWords(parser) : parse(parser, line));
+            }
         }
         System.exit(0);
     }
@@ -44,6 +50,18 @@ public final class Parses {
             }
         }
         return words.toString();
+    }
+
+    private static String query(Object tables, String columns) throws Exception {
+        Method execute = tables.getClass().getMethod("executeSql", String.class);
+        execute.invoke(tables, "DROP TABLE IF EXISTS t");
+        try {
+            execute.invoke(tables, "CREATE TABLE t (" + columns + ") WITH ('connector' = 'datagen')");
+            tables.getClass().getMethod("sqlQuery", String.class).invoke(tables, "SELECT * FROM t");
+            return "usable";
+        } catch (InvocationTargetException e) {
+            return "refused";
+        }
     }
 
     /** Other failures, such as an unknown table, come after the syntax was accepted. */

@@ -45,6 +45,27 @@ fn each_parser_refuses_the_mistakes_and_the_reserved_words() {
     expect_file!["../../src/flink/sql/reserved.tsv"].assert_eq(&table_text(versions_of_word));
 }
 
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn a_watermark_needs_a_timestamp() {
+    let (verdicts, lines): (Vec<_>, Vec<_>) = include_str!("../../fixtures/sql-watermarks.tsv")
+        .lines()
+        .filter_map(|line| line.split_once('\t'))
+        .map(|(verdict, columns)| (verdict, format!("columns {columns}")))
+        .unzip();
+
+    for release in ALL.split_whitespace() {
+        assert_eq!(ask_parser(release, &lines), verdicts, "Flink {release}");
+    }
+
+    let advice = [
+        "columns ms BIGINT, seen AS TO_TIMESTAMP_LTZ(ms, 3), WATERMARK FOR seen AS seen".to_owned(),
+    ];
+    for release in ["1.13.6", "2.3.0"] {
+        assert_eq!(ask_parser(release, &advice), ["usable"], "Flink {release}");
+    }
+}
+
 /// Each line has versions, and some of the words that exactly these versions reserve.
 fn table_text(versions_of_word: BTreeMap<String, Vec<String>>) -> String {
     let mut rows: BTreeMap<String, Vec<String>> = BTreeMap::new();

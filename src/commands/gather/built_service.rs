@@ -1,26 +1,30 @@
 //! What follows for a service of a compose file from the Dockerfile of its image.
 
-use super::small_file::read_text;
+use super::files_around::{any_file_around, is_script};
 use crate::config::dockerfile::{BuiltImage, GivenFile};
 use crate::config::manifest::{
     ComposeService, ContainerUser, DerivedImage, ImageMaker, ImageVersion, OWNER_PROGRAMS,
-    contains_any, is_host_directory, is_official_by_default, plugins_with_image,
+    contains_any, is_host_directory, is_official_by_default, known_text, plugins_with_image,
 };
+use crate::io::Bounds;
 use std::path::Path;
 
 /// Makes the process one of Flink's own image, as far as the Dockerfile changes nothing about it.
 pub(super) fn complete_process(
     service: &mut ComposeService,
     image: Option<&BuiltImage>,
-    directory: &Path,
+    compose_file: &Path,
+    bounds: &Bounds,
 ) {
     let Some(process) = &mut service.process else {
         return;
     };
     if !service.is_built {
         // The compose file alone does not show an image that comes from a variable.
-        let is_official = |name| is_official_by_default(name) && !may_set_variable(directory, name);
+        let is_official =
+            |name| is_official_by_default(name) && !may_set_variable(compose_file, name, bounds);
         if !process.is_prepared && service.image.as_deref().is_some_and(is_official) {
+            service.has_official_image = true;
             process.image_maker = ImageMaker::Flink;
             process.plugins = service.plugins.take();
         }
@@ -44,26 +48,29 @@ pub(super) fn complete_process(
     }
 }
 
-/// True if a script, a page or an example of `.env` in a directory names the first variable of an image.
-fn may_set_variable(directory: &Path, image: &str) -> bool {
-    const MOST_FILES: usize = 20;
+/// True if a script, a page or a file with variables around a compose file names a variable of an
+/// image. A line that repeats the default does not count.
+pub(super) fn may_set_variable(compose_file: &Path, image: &str, bounds: &Bounds) -> bool {
+    const MOST_VARIABLES: usize = 5;
 
-    let variable = image
-        .split_once("${")
-        .and_then(|(_, rest)| rest.split([':', '-']).next());
-    variable.is_some_and(|variable| {
-        let entries = std::fs::read_dir(directory).into_iter().flatten().flatten();
-        let files = entries.filter(|entry| {
-            contains_any(
-                &entry.file_name().to_string_lossy(),
-                &["Makefile", ".sh", ".md", ".env"],
-            )
-        });
-        files
-            .take(MOST_FILES)
-            .filter_map(|entry| read_text(&entry.path()))
-            .any(|text| text.contains(variable))
-    })
+    let can_set = |path: &Path| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        is_script(path) || contains_any(&name, &["Makefile", ".sh", ".env"])
+    };
+    let default = known_text(image).unwrap_or_default();
+
+    let mut variables = image
+        .split("${")
+        .skip(1)
+        .filter_map(|rest| rest.split([':', '-', '}']).next());
+    variables.clone().count() > MOST_VARIABLES
+        || variables.any(|variable| {
+            let repeated = format!("{variable}={default}");
+            let sets_other = |line: &str| line.contains(variable) && line.trim() != repeated;
+            any_file_around(compose_file, bounds, can_set, |text| {
+                text.lines().any(sets_other)
+            })
+        })
 }
 
 /// The user with which the container of a service starts.

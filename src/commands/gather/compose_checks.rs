@@ -20,6 +20,7 @@ use super::job_directory::job_directory_fault;
 use super::listed_file::is_listed;
 use super::missing_jars::missing_jar;
 use super::missing_paths::{is_file_beside, is_missing_context, is_missing_file};
+use super::moved_image::keep_pulled_images;
 use super::other_task_manager::may_get_task_manager;
 use super::own_start::own_start_fault;
 use super::project_files::root_above;
@@ -31,7 +32,7 @@ use super::service_directories::{is_for_podman, unwritable_directories};
 use super::service_file::ServiceFile;
 use super::start_directories::{may_move_tmp, unwritable_start_directories};
 use super::submitted_jobs::{client_in_other_file, submission_fault};
-use super::unbuilt_image::{is_unbuilt, may_ask_for_build, may_provide_image_of};
+use super::unbuilt_image::{is_unbuilt, may_ask_for_build};
 use super::unequal_services::unequal_task_manager;
 use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
@@ -145,17 +146,12 @@ fn has_compose_name(path: &str) -> bool {
     name.starts_with("docker-compose") || name.starts_with("compose.")
 }
 
-/// True for the file that Docker Compose reads without `-f`.
-fn has_default_name(path: &Path) -> bool {
-    path.file_stem()
-        .is_some_and(|stem| stem == "compose" || stem == "docker-compose")
-}
-
 /// True for the file that `docker compose up` reads in a repository, if no other file can give
 /// its services a command.
 fn is_only_compose_file(file: &ConfigFile, path: &Path) -> bool {
     let bounds = &file.bounds;
-    has_default_name(path)
+    path.file_stem()
+        .is_some_and(|stem| stem == "compose" || stem == "docker-compose")
         && root_above(path, bounds).is_some()
         && read_text(path).is_some_and(|text| {
             !contains_any(&text, &["extends", "include:", "/docker-entrypoint.sh"])
@@ -182,10 +178,6 @@ fn is_confirmed(
     match &fault.kind {
         // The values of a chart can have the same form.
         FaultKind::RefusedFile(Refusal::MissingServicesKey) => has_compose_name(&text.name),
-        // Docker Compose checks the types in the first file before it merges another one.
-        FaultKind::RefusedFile(Refusal::WrongType { .. }) if path.is_some_and(has_default_name) => {
-            true
-        }
         FaultKind::RefusedFile(Refusal::Undefined { name, .. }) => path.is_some_and(|path| {
             !is_defined_elsewhere(path, name, bounds) || is_used_alone(path, bounds)
         }),
@@ -251,12 +243,6 @@ fn holds_on_host(path: Option<&Path>, kind: &FaultKind, bounds: &Bounds) -> Opti
         }),
         FaultKind::UnbuiltImage { name } => path.is_some_and(|path| is_unbuilt(path, name, bounds)),
         FaultKind::SkippedBuild { .. } => path.is_some_and(|path| !may_ask_for_build(path, bounds)),
-        FaultKind::MovedNeighbour { .. } => !path.is_some_and(|path| {
-            may_provide_image_of("bitnami", Some("bitnamilegacy"), path, bounds)
-        }),
-        FaultKind::MovedMinio => {
-            !path.is_some_and(|path| may_provide_image_of("minio", None, path, bounds))
-        }
         _ => return None,
     };
     Some(holds)
@@ -355,6 +341,9 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
                 command_file: Some(command_file),
             };
         }
+        FaultKind::MovedNeighbour { .. } | FaultKind::MovedMinio => {
+            keep_pulled_images(file, fault)?;
+        }
         FaultKind::PendingJobCheck(check) => fault.kind = find_job_fault(file, *check)?,
         FaultKind::UncheckedProgram { service } => {
             fault.kind = unstartable_script(file, service)
@@ -451,10 +440,21 @@ fn add_storage_faults(file: &ConfigFile, inner: &mut EmbeddedConfig) {
     let (containers, config) = ([container.as_ref()], &inner.config);
     let faults = &mut inner.started.faults;
     faults.extend(missing_s3_option(&containers, config, &file.bounds));
-    // The manifest has the faults of a process that the start script starts directly.
+    // The manifest has the faults of a process that the start script starts directly, unless the
+    // image is a variable.
     let mut words = container.variables.command.iter();
     let calls_script = words.any(|word| word == "start-foreground");
-    if calls_script || container.process.as_ref().is_none_or(|p| p.is_prepared) {
+    let mut makers = inner
+        .started
+        .processes
+        .iter()
+        .map(|process| process.image_maker);
+    let has_variable_image =
+        container.has_official_image && makers.any(|maker| maker != ImageMaker::Flink);
+    if calls_script
+        || has_variable_image
+        || container.process.as_ref().is_none_or(|p| p.is_prepared)
+    {
         faults.extend(unwritable_directories(&containers, config, &file.bounds));
     }
 }
@@ -487,7 +487,9 @@ fn complete_processes(file: &ConfigFile, inner: &mut EmbeddedConfig) {
     for process in &mut inner.started.processes {
         let service = process.service.as_deref();
         let container = service.and_then(|service| find_service(file, service));
-        let container = container.filter(|c| c.is_built || !c.has_official_image);
+        let container = container.filter(|c| {
+            c.is_built || !c.has_official_image || process.image_maker != ImageMaker::Flink
+        });
         let Some((container, known)) = container
             .as_ref()
             .and_then(|c| Some((c, c.process.as_ref()?)))

@@ -333,9 +333,9 @@ fn service_container(
 
     let built_image = built.as_ref().map(|(_, _, image)| image);
     let origin = ImageOrigin::of(&service, built_image);
-    let root_volumes = built_service::root_volumes(&service, built_image);
     let user = built_service::first_user(&service, built_image);
-    built_service::complete_process(&mut service, built_image, directory);
+    built_service::complete_process(&mut service, built_image, path, bounds);
+    let root_volumes = built_service::root_volumes(&service, built_image);
     let mut files = Vec::new();
     let mut words = service.words;
     // An image that is built only has this name. A version in it is a good guess.

@@ -16,12 +16,16 @@ use super::missing_jars::missing_user_jars;
 use super::needed_slots::too_few_slots;
 use super::output_directory::unwritable_output;
 use super::project_files::{ProjectFiles, repository_root};
+use super::repository_lines::may_have_text;
 use super::server_address::unreached_server;
 use crate::config::manifest::{DerivedImage, FaultKind, JobCheck, JobFault, contains_any};
 use crate::flink::job_source::{streams_into_files, without_comments};
 use crate::io::ConfigFile;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
+
+/// With more jobs, searching the repository for the name of each would take too long.
+const MOST_SEARCHED_JOBS: usize = 30;
 
 /// The first job that fails a check. `file` is the compose file.
 pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<FaultKind> {
@@ -34,7 +38,8 @@ pub(super) fn find_job_fault(file: &ConfigFile, check: JobCheck) -> Option<Fault
 
     let (root, code) = (repository_root(file)?, JobCode::around(file));
     let own = own_jobs(&code, check, project_of(&path)?, &services);
-    let own = own.filter(|job| !is_other_application(job, &services));
+    let has_few_jobs = code.all_jobs().count() <= MOST_SEARCHED_JOBS;
+    let own = own.filter(|job| !(has_few_jobs && is_other_application(file, job, &services)));
     let jobs = without_namesakes(own.collect(), &services).filter_map(|job| {
         let name = job.strip_prefix(&root).ok()?.display().to_string();
         Some((name, without_block_comments(&read_text(job)?)))
@@ -81,15 +86,23 @@ fn unfinished_files(
 
 /// True if each JobManager starts one class with `standalone-job`, and `job` is another program.
 /// Such a cluster accepts no further jobs.
-fn is_other_application(job: &Path, services: &[&DescribedContainer]) -> bool {
+fn is_other_application(file: &ConfigFile, job: &Path, services: &[&DescribedContainer]) -> bool {
+    let name = job.file_stem().unwrap_or_default().to_string_lossy();
     let starts_other = |service: &&DescribedContainer| {
         let class = service
             .process
             .as_ref()
-            .and_then(|process| process.job_class.as_deref());
-        let name = job.file_stem().unwrap_or_default().to_string_lossy();
+            .and_then(|process| process.job_class.as_ref());
         class.is_some_and(|class| !class.contains('$') && !class.contains(&*name))
     };
+    // The started class can call the job, or get its name as an argument.
+    let uses = [
+        format!(".{name}"),
+        format!("{name}."),
+        format!("{name}::"),
+        format!("new {name}("),
+    ];
+    let uses_job = |text: &str| uses.iter().any(|usage| text.contains(usage));
 
     let mut job_managers = services
         .iter()
@@ -98,8 +111,8 @@ fn is_other_application(job: &Path, services: &[&DescribedContainer]) -> bool {
         .peekable();
     job_managers.peek().is_some()
         && job_managers.all(|service| starts_other(&service))
-        && has_extension(job, &["java"])
         && read_text(job).is_some_and(|code| code.contains("void main("))
+        && !may_have_text(file, uses_job)
 }
 
 /// Leaves out a job if the containers get another one with its name. Commands then mean that one.

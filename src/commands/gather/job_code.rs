@@ -524,6 +524,7 @@ pub(super) fn constant_directory(job_text: &str) -> Option<String> {
     let call = lines_with(&text, &SETS_STORAGE)
         .last()
         .filter(|_| !runs_in_editor(&text))?;
+    let call = call.split(" //").next()?;
     let name = call.rsplit('(').next()?.split([',', ')']).next()?.trim();
     if name.is_empty() || !name.chars().all(|c| c.is_ascii_alphabetic() || c == '_') {
         return None;
@@ -546,8 +547,8 @@ pub(super) fn constant_directory(job_text: &str) -> Option<String> {
     fixed_directory(&format!("{start}{value}{end}")).filter(|_| is_whole_name && is_constant)
 }
 
-/// `"file:///opt/flink/x"` for code that appends `/x` to the working directory. Flink's images start
-/// each command there.
+/// `"file:///opt/flink/x"` for code that appends `/x` to the working directory. Flink's images
+/// start each command there.
 fn in_flink_home(value: &str) -> Option<String> {
     const WORKING_DIRECTORY: &str = "System.getProperty(\"user.dir\")";
 

@@ -12,8 +12,7 @@ use std::path::Path;
 const MOST_COMMANDS: usize = 200;
 
 const SQL_CLIENT: &str = "sql-client";
-const UPLOAD: &str = "jars/upload";
-const JAR_CLIENTS: [&str; 3] = ["flink run", UPLOAD, "standalone-job"];
+const JAR_CLIENTS: [&str; 3] = ["flink run", "jars/upload", "standalone-job"];
 const DIRECT_STARTS: [&str; 5] = [
     "exec:java",
     "gradlew run",
@@ -21,7 +20,6 @@ const DIRECT_STARTS: [&str; 5] = [
     "java -jar",
     "sbt run",
 ];
-const EDITORS: [&str; 4] = [" IDE", "IntelliJ", "Intellij", "PyCharm"];
 const OTHER_TARGETS: [&str; 4] = ["-t local", "kubectl", "kubernetes", "yarn"];
 
 /// The commands that start jobs, in a compose file and in the scripts and pages around it.
@@ -53,7 +51,6 @@ impl JobCommands {
         for script in scripts {
             let text = script.as_ref();
             lines.extend(starting_lines(text));
-            lines.extend(describes_upload(text).then(|| UPLOAD.to_owned()));
             python_lines.extend(
                 text.lines()
                     .filter(|line| starts_python_on_host(line))
@@ -61,7 +58,7 @@ impl JobCommands {
                     .map(str::to_owned),
             );
             has_cluster_on_host |= text.contains("start-cluster");
-            names_editor |= contains_any(text, &EDITORS);
+            names_editor |= contains_any(text, &[" IDE", "IntelliJ", "Intellij", "PyCharm"]);
         }
 
         let has_client_on_host = lines
@@ -87,7 +84,8 @@ impl JobCommands {
 
     /// True if every job gets the `parallelism.default` of a container.
     pub(super) fn keep_default_parallelism(&self) -> bool {
-        const CHANGING_TEXTS: [&str; 6] = [" -p ", " -i ", "--init", "parallelism", UPLOAD, "$"];
+        const CHANGING_TEXTS: [&str; 6] =
+            [" -p ", " -i ", "--init", "parallelism", "jars/upload", "$"];
         !self.has_client_on_host
             && !self
                 .lines
@@ -163,20 +161,6 @@ pub(super) fn starts_python(line: &str) -> bool {
 
 fn starts_python_on_host(line: &str) -> bool {
     starts_python(line) && !contains_any(line, &[" exec ", "--python", "/opt/"])
-}
-
-/// True if a page tells its reader to submit a jar in Flink's web UI, and names no other way.
-fn describes_upload(page: &str) -> bool {
-    let is_instruction = |line: &str| {
-        let lower = line.to_lowercase();
-        contains_any(&lower, &["submit new job", "/#/submit"])
-            || lower.contains("localhost:8081")
-                && lower.contains("jar")
-                && contains_any(&lower, &["submit ", "upload "])
-    };
-    !contains_any(page, &JAR_CLIENTS)
-        && !contains_any(page, &EDITORS)
-        && page.lines().any(is_instruction)
 }
 
 fn starting_lines(script: &str) -> Vec<String> {

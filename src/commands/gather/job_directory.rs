@@ -67,12 +67,18 @@ fn unwritable_job_directory(
     const MOST_DIRECTORIES: usize = 20;
 
     let compose_text = read_text(&job_manager.path)?;
+    let dockerfile = job_manager.dockerfile.as_deref().and_then(read_text);
+    let may_leave_home = compose_text.contains("working_dir")
+        || dockerfile.is_some_and(|text| text.contains("WORKDIR"));
+    let constant_of = |job_file: &Path| {
+        let text = read_text(job_file)?;
+        constant_directory(&text).filter(|_| !may_leave_home || !text.contains("user.dir"))
+    };
+
     let mut directories = code.directories.iter().take(MOST_DIRECTORIES);
     directories.find_map(|(fixed_path, job_files)| {
         let job_file = started_job(&compose_text, job_files)?;
-        let path = fixed_path
-            .clone()
-            .or_else(|| constant_directory(&read_text(job_file)?))?;
+        let path = fixed_path.clone().or_else(|| constant_of(job_file))?;
         directory_for_root(job_manager, options::CHECKPOINTS[0], &path, bounds)
             .or_else(|| directory_in_checkout(job_manager, &path, bounds))
             .filter(|_| is_checked(job_manager, job_file, &path, code, bounds))
@@ -89,8 +95,10 @@ fn directory_in_checkout(
     let directory = format!(".{}", path.strip_prefix(&volume.target)?);
     let top = directory.split('/').nth(1)?;
 
-    let is_reported = volume.source == "./"
+    let is_reported = [".", "./"].contains(&volume.source.as_str())
         && container.root_volumes.contains(volume)
+        // The dot can be the default of a variable.
+        && !read_text(&container.path)?.contains("-.}")
         && is_created_by_docker(&container.path, top, bounds);
     is_reported.then_some(FaultKind::UnwritableCheckout { directory })
 }

@@ -80,6 +80,7 @@ mod missing_jars;
 mod missing_paths;
 mod mount_advice;
 mod mounted_file;
+mod moved_image;
 mod named_jars;
 mod needed_slots;
 mod neighbours;

@@ -49,7 +49,11 @@ pub(super) fn may_ask_for_build(compose_file: &Path, bounds: &Bounds) -> bool {
     let has_commands = |path: &Path| {
         is_yaml(path)
             || is_script(path)
-            || has_extension(path, &["adoc", "bat", "cmd", "json", "py", "rst", "txt"])
+            || has_extension(
+                path,
+                &["adoc", "bat", "cmd", "json", "py", "rst", "toml", "txt"],
+            )
+            || path.extension().is_none()
     };
 
     let root = compose_file
@@ -59,7 +63,9 @@ pub(super) fn may_ask_for_build(compose_file: &Path, bounds: &Bounds) -> bool {
         let texts = ProjectFiles::below(root).texts(has_commands);
         texts.is_none_or(|texts| texts.iter().any(|(_, text)| builds(text)))
     };
-    any_file_around(compose_file, bounds, has_commands, builds)
+    // Dev Containers builds before it starts the services.
+    compose_file.iter().any(|name| name == ".devcontainer")
+        || any_file_around(compose_file, bounds, has_commands, builds)
         || root.is_some_and(builds_elsewhere)
 }
 

@@ -25,6 +25,8 @@ pub enum Refusal {
     },
     /// The value of a key is not what is `expected`: `a list`.
     WrongType { key: String, expected: &'static str },
+    /// `- NAME: value` in `environment`. `is_option` is true for a name with a dot.
+    MapAsVariable { is_option: bool },
     /// The list in `test` of a health check begins with another word than `CMD` or `CMD-SHELL`.
     TestWithoutKind,
     /// A duration of a health check has no unit, or an unknown one.

@@ -2,6 +2,7 @@
 //! schema in Docker Compose 5.5.
 
 use super::compose_fault::Refusal;
+use super::names::PROPERTIES;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use strsim::osa_distance;
@@ -115,10 +116,10 @@ fn service_refusal(name: Part<'_>, service: Part<'_>) -> Option<(Refusal, Span)>
         let (name, _) = dependencies.find(|(_, value)| is_scalar(*value))?;
         Some(wrong_type(name, "a map with `condition`"))
     };
-    let in_health_check = || health_check_refusal(service.get("healthcheck")?);
     in_map
         .or_else(in_dependencies)
-        .or_else(in_health_check)
+        .or_else(|| health_check_refusal(service))
+        .or_else(|| map_as_variable(service))
         .or_else(|| {
             entries(service).find_map(|(key, value)| {
                 let key_text = key.text()?;
@@ -130,12 +131,31 @@ fn service_refusal(name: Part<'_>, service: Part<'_>) -> Option<(Refusal, Span)>
         })
 }
 
+/// The first `- NAME: value` in the list of `environment`. CF018 reports it for `FLINK_PROPERTIES`.
+pub(super) fn map_as_variable(service: Part<'_>) -> Option<(Refusal, Span)> {
+    let items = service.get("environment")?.items().take(MOST_ENTRIES);
+    let (key, _) = items
+        .filter_map(|item| item.pairs().next())
+        .find(|(key, value)| {
+            // `- {name}` and `- {{ name }}` belong to a template.
+            !value.is_null() && key.text().is_some_and(|name| !name.starts_with(PROPERTIES))
+        })?;
+    let name = key.text()?.split('=').next()?;
+    let is_option = name.contains('.');
+    Some((Refusal::MapAsVariable { is_option }, key.span()))
+}
+
 /// Checks the beginning of `test`, and the durations.
-fn health_check_refusal(check: Part<'_>) -> Option<(Refusal, Span)> {
+fn health_check_refusal(service: Part<'_>) -> Option<(Refusal, Span)> {
     const DURATIONS: [&str; 4] = ["interval", "start_interval", "start_period", "timeout"];
     const TEST_KINDS: [&str; 3] = ["CMD", "CMD-SHELL", "NONE"];
 
-    let kind = check.get("test").and_then(|test| test.items().next());
+    let check = service.get("healthcheck")?;
+    // Docker Compose checks `test` only in the services that it would start.
+    let test = check
+        .get("test")
+        .filter(|_| service.get("profiles").is_none());
+    let kind = test.and_then(|test| test.items().next());
     let is_wrong_kind = |kind: &Part<'_>| {
         is_scalar(*kind) && kind.text().is_some_and(|text| !TEST_KINDS.contains(&text))
     };
@@ -152,7 +172,9 @@ fn health_check_refusal(check: Part<'_>) -> Option<(Refusal, Span)> {
 
 /// True for `10`, `5 s` and `1min`. Some versions of Docker Compose accept days and weeks.
 fn is_wrong_duration(text: &str) -> bool {
-    const UNITS: [&str; 9] = ["ns", "us", "µs", "ms", "s", "m", "h", "d", "w"];
+    const UNITS: [&str; 10] = [
+        "ns", "us", "\u{b5}s", "\u{3bc}s", "ms", "s", "m", "h", "d", "w",
+    ];
 
     let is_in_number = |c: char| c.is_ascii_digit() || c == '.';
     let mut units = text.split(is_in_number).filter(|unit| !unit.is_empty());

@@ -1,7 +1,9 @@
 //! Looks for configurations in one document of a file.
 
 use super::collector::{CONFIGURATION_KEYS, Collector};
+use super::compose_file::pairs;
 use super::compose_refusal::find_refusals;
+use super::compose_schema::map_as_variable;
 use super::container_images::CommonVersion;
 use super::context::{PartContext, Place};
 use super::embedded_config::{Form, Manifest};
@@ -17,6 +19,7 @@ use super::place::literal_body;
 use super::skipped_build::skipped_builds;
 use super::split_command::faults_of_commands;
 use super::template::contains_any;
+use super::workload::list;
 use super::{compose, workload};
 use crate::config::entries::{NoteKind, Reader};
 use crate::config::secrets::is_sensitive;
@@ -72,6 +75,7 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
             containers.service_faults.extend(unchecked_health(root));
             containers.service_faults.extend(skipped_builds(root));
         }
+        self.hide_refused_variables(root);
         if let Some(config) = read_json_patch(root) {
             self.found.add_json_patch(config, root_context);
             self.hide_patch_secrets(root);
@@ -85,6 +89,27 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
         }
 
         self.found.finish()
+    }
+
+    /// MA020 shows the lines around `- NAME: value`, and any variable can have a secret.
+    fn hide_refused_variables(&mut self, root: Part<'a>) {
+        for (name, service) in pairs(root, "services") {
+            if map_as_variable(service).is_none() {
+                continue;
+            }
+
+            let is_variable = |part: &Part<'_>| {
+                part.text()
+                    .is_some_and(|text| text.contains('=') && !text.starts_with(PROPERTIES))
+            };
+            for item in list(service, "environment") {
+                let keys = item.pairs().map(|(key, _)| key).chain([item]);
+                let values = item.pairs().map(|(_, value)| value);
+                for part in keys.filter(is_variable).chain(values) {
+                    self.found.hide(name, part);
+                }
+            }
+        }
     }
 
     /// A path such as `/env/0/value` does not show whether a JSON patch sets a secret. So only the values

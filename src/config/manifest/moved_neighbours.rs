@@ -4,6 +4,7 @@ use super::bitnami_image::moved_program;
 use super::compose_refusal::active;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::failing_neighbours::failing_neighbour;
+use super::image::known_text;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 
@@ -22,7 +23,10 @@ pub(super) fn moved_neighbours(root: Part<'_>) -> Vec<ContainerFault> {
         .iter()
         .filter_map(|service| {
             let image = service.get("image")?;
-            Some((image.text()?, image.span()))
+            let name = image.text()?;
+            // The caller checks whether something sets the variable.
+            let by_default = known_text(name).filter(|_| name.starts_with('$'));
+            Some((by_default.unwrap_or_else(|| name.to_owned()), image.span()))
         })
         .collect();
 
@@ -45,7 +49,7 @@ pub(super) fn moved_neighbours(root: Part<'_>) -> Vec<ContainerFault> {
 }
 
 /// Only a file that takes Kafka or ZooKeeper from Bitnami counts.
-fn of_bitnami(images: &[(&str, Span)]) -> Option<ContainerFault> {
+fn of_bitnami(images: &[(String, Span)]) -> Option<ContainerFault> {
     let moved = images
         .iter()
         .filter_map(|(image, place)| Some((moved_program(image)?, *place)));
@@ -61,7 +65,7 @@ fn of_bitnami(images: &[(&str, Span)]) -> Option<ContainerFault> {
     Some(fault_at(kind, place, others.map(|(_, place)| place)))
 }
 
-fn of_minio(images: &[(&str, Span)]) -> Option<ContainerFault> {
+fn of_minio(images: &[(String, Span)]) -> Option<ContainerFault> {
     let mut places = images.iter().filter_map(|(image, place)| {
         // Any other registry can be a mirror that still has the image.
         let name = image

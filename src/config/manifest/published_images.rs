@@ -21,8 +21,12 @@ pub(super) fn official_version(image: &str) -> Option<ImageVersion> {
 
 /// True for a name under which the Flink project publishes an image.
 pub(super) fn can_be_pulled(image: &str) -> bool {
-    !image.contains(['$', '@'])
-        && official_version(image).is_some()
+    // People also give their own images tags such as `1.0.0` and `2.0-SNAPSHOT`.
+    let is_of_flink = official_version(image).is_some_and(|version| {
+        minor_release(&version.release).is_none_or(|release| release > (1, 1))
+    });
+    !image.contains(|c: char| c.is_uppercase() || "$@".contains(c))
+        && is_of_flink
         && unpublished_tag(image).is_none()
 }
 

@@ -1,4 +1,4 @@
-//! Why the parser of Flink SQL refuses a statement.
+//! Why Flink SQL refuses a statement.
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum SqlFault {
@@ -7,6 +7,8 @@ pub enum SqlFault {
     MissingComma,
     /// A comma follows the last column or option.
     LastComma,
+    /// `WATERMARK FOR` names a column with a number or a text.
+    WatermarkWithoutTime,
     /// The statements were not checked.
     UnknownVersion,
     /// The brackets or quotes of a table are not paired.

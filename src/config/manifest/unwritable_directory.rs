@@ -70,7 +70,7 @@ pub fn is_only_for_root(path: &str) -> bool {
 
 /// True for a directory beside the compose file. Only such a path means the same directory on each host.
 pub fn is_host_directory(source: &str) -> bool {
-    source.starts_with("./") || source.starts_with("../")
+    source == "." || source.starts_with("./") || source.starts_with("../")
 }
 
 /// A volume that Docker creates for root, unless it exists. `None` for another one. `other_volumes` are

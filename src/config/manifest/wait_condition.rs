@@ -127,7 +127,8 @@ impl AwaitedCommand {
             && words.any(|word| word.contains("/dev/tcp/"))
     }
 
-    /// `None` for another program, several addresses, an address with a variable, and flags that change the request.
+    /// `None` for another program, several addresses, an address with a variable, and flags
+    /// that change the request.
     pub fn request(&self) -> Option<HttpRequest<'_>> {
         const CHANGING_FLAGS: [&str; 7] = [
             "--connect-to",

@@ -6,9 +6,9 @@ use crate::config::source::{Span, line_spans};
 /// How the keys of commands end, in lower case.
 const KEY_ENDS: [&str; 5] = ["args", "arguments", "cmd", "command", "entrypoint"];
 
-/// Flags of Flink and wget whose values are no secrets.
+/// Flags of Flink whose values are no secrets.
 const KNOWN_FLAGS: &str = "-py -pyclientexec -pyexec -pyfs -pym --class --configDir --fromSavepoint --host --jars \
-    --job-classname --job-id --jobmanager --pyFiles --pyModule --python --spider --target --webui-port";
+    --job-classname --job-id --jobmanager --pyFiles --pyModule --python --target --webui-port";
 
 /// The same for flags that a job can also use for something else.
 const SHORT_FLAGS: &str = "-R -c -ec -f -lc -m -s -t -z";
@@ -270,8 +270,8 @@ fn is_listed(list: &str, word: &str) -> bool {
     list.split(' ').any(|known| known == word)
 }
 
-/// True for a path, `<job arguments>`, a variable without a default, and a small number such as a
-/// parallelism.
+/// True for a path, Flink's own REST API, `<job arguments>`, a variable without a default, and a
+/// small number such as a parallelism.
 fn is_harmless(word: &str) -> bool {
     let is_path =
         (word.starts_with('/') || word.starts_with("./")) && !word.contains(char::is_uppercase);
@@ -283,7 +283,11 @@ fn is_harmless(word: &str) -> bool {
         && word
             .chars()
             .all(|c| c.is_ascii_lowercase() || "<>-".contains(c));
+    let is_rest_api = word
+        .strip_prefix("http://localhost:8081")
+        .is_some_and(|path| ["", "/", "/config", "/overview"].contains(&path));
     is_path
+        || is_rest_api
         || is_placeholder
         || is_variable
         || word.len() <= 3 && word.chars().all(|c| c.is_ascii_digit())

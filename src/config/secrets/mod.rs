@@ -138,6 +138,10 @@ mod tests {
                 "jwt.signing.key=x and jwt.signingKey=y",
                 "jwt.signing.key=****** and jwt.signingKey=******",
             ),
+            (
+                "basic.auth.user.info=x and BASIC_AUTH_USER_INFO=y",
+                "basic.auth.user.info=****** and BASIC_AUTH_USER_INFO=******",
+            ),
             ("pull with ghp_0123456789.", "pull with ******."),
             ("(AKIAIOSFODNN7EXAMPLE)", "(******)"),
             (

@@ -6,11 +6,11 @@ pub const HIDDEN: &str = "******";
 /// A key with one of these parts has a secret value. The first line has all keys that Flink 1.12 to
 /// 2.3 hides (`GlobalConfiguration.SENSITIVE_KEYS`). Flink does not hide the others.
 #[rustfmt::skip]
-const SENSITIVE: [&str; 41] = [
+const SENSITIVE: [&str; 43] = [
     "password", "secret", "fs.azure.account.key", "apikey", "auth-params", "service-key", "token", "basic-auth", "jaas.config", "http-headers", "api-key",
     "access-key", "access.key", "access_key", "accesskey", "account-key", "account.key", "account_key", "accountkey",
     "api.key", "api_key", "credential", "encryption-key", "encryption.key", "encryption_key", "encryptionkey",
-    "keypass", "passcode", "passphrase", "passwd",
+    "auth.user.info", "auth_user_info", "keypass", "passcode", "passphrase", "passwd",
     "private-key", "private.key", "private_key", "privatekey", "sharedaccess",
     "signing-key", "signing.key", "signing_key", "signingkey", "storepass", "zookeeper.client.authorization",
 ];

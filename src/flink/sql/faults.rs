@@ -1,4 +1,5 @@
-//! Finds reserved words that are used as names, and commas that are missing or left over.
+//! Finds reserved words that are used as names, commas that are missing or left over, and
+//! watermarks for columns without a time.
 
 use super::reserved::reserving_versions;
 use super::statements::{SqlStatement, is_alias};
@@ -32,6 +33,11 @@ pub(in crate::flink) fn syntax_faults(
         .filter(|statement| !statement.options.is_empty());
     let missing = tables.clone().flat_map(missing_commas).take(MOST_PLACES);
     faults.extend(missing.map(|token| (token.place, SqlFault::MissingComma)));
+    let timeless = tables
+        .clone()
+        .filter_map(watermark_without_time)
+        .take(MOST_PLACES);
+    faults.extend(timeless.map(|token| (token.place, SqlFault::WatermarkWithoutTime)));
     let left_over = tables.flat_map(last_commas).take(MOST_PLACES);
     faults.extend(left_over.map(|token| (token.place, SqlFault::LastComma)));
     faults
@@ -119,4 +125,27 @@ fn last_commas<'a>(table: &SqlStatement<'a>) -> impl Iterator<Item = SqlToken<'a
         .into_iter()
         .filter_map(|list| list.iter().nth_back(1).copied())
         .filter(|token| token.is(","))
+}
+
+/// The name behind `WATERMARK FOR`, if the table gives that column a type for numbers or texts.
+fn watermark_without_time<'a>(table: &SqlStatement<'a>) -> Option<SqlToken<'a>> {
+    const TIMELESS_TYPES: &str = "bigint char decimal double float int integer string varchar";
+
+    let in_list = || {
+        let near = table.body.windows(4).zip(depths(&table.body));
+        near.filter_map(|(near, depth)| (depth == 1).then_some(near))
+    };
+    // `WATERMARK FOR event.time` names a field of a column.
+    let name =
+        in_list().find(|near| near[0].is("watermark") && near[1].is("for") && near[3].is("as"))?[2];
+
+    // A field of a `ROW<...>` can have the same name.
+    let mut open_types = 0;
+    let mut columns = in_list().filter(|near| {
+        open_types += isize::from(near[0].is("<")) - isize::from(near[0].is(">"));
+        open_types == 0 && near[0].is("( ,")
+    });
+    let column =
+        columns.find(|near| near[1].text.trim_matches('`') == name.text.trim_matches('`'))?;
+    column[2].is(TIMELESS_TYPES).then_some(name)
 }
