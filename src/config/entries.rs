@@ -2,6 +2,7 @@
 //! and whether Flink would start.
 
 use super::java;
+use super::secrets::likely::is_likely_secret;
 use super::secrets::names::{HIDDEN, is_sensitive};
 use super::source::Span;
 use foldhash::fast::RandomState;
@@ -61,9 +62,12 @@ impl Entry {
         }
     }
 
-    /// `text`, which was made from the value, or a mask if the value is secret.
+    /// `text`, which was made from the value, or a mask if the value can be secret.
     pub fn shown(&self, text: String) -> String {
-        if self.secret { HIDDEN.to_owned() } else { text }
+        if self.secret || is_likely_secret(&self.key, &text) {
+            return HIDDEN.to_owned();
+        }
+        text
     }
 
     /// The value as a text (`String.valueOf`). Flink converts this text to the type of the option.

@@ -154,6 +154,7 @@ impl File {
                 &self.secrets[..],
                 &argument_secrets(text),
                 &secrets::command_secrets(text),
+                &secrets::likely_secrets(text),
             ]
             .concat();
             let spans = secrets::spans(&self.source, &known);

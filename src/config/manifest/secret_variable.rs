@@ -27,8 +27,10 @@ impl SecretVariable {
         // `TOKEN_ADDRESS` is only about a secret, and the id of an access key is useless alone.
         let upper = name.to_ascii_uppercase();
         let is_id = upper.ends_with("ACCESS_KEY") && !upper.contains("SECRET");
-        let has_name =
-            is_sensitive(name) && !is_id && ENDINGS.iter().any(|end| upper.ends_with(end));
+        // Flink's file system for Azure reads `AZURE_STORAGE_KEY`.
+        let has_name = (is_sensitive(name) || name == "AZURE_STORAGE_KEY")
+            && !is_id
+            && ENDINGS.iter().any(|end| upper.ends_with(end));
         let is_real =
             looks_generated(value) && !value.starts_with("ENC(") && !value.contains("EXAMPLE");
 

@@ -18,7 +18,8 @@ pub fn values(config: &Config) -> Vec<Span> {
 pub fn spans(source: &Source, entries: &[Span]) -> Vec<Span> {
     let text = source.text.as_str();
     let mut spans: Vec<Span> = entries.to_vec();
-    let mut aliases = Vec::new();
+    let known_values = entries.iter().filter_map(|s| text.get(s.start..s.end));
+    let mut aliases: Vec<&str> = known_values.filter_map(alias_name).collect();
     let mut secret_block: Option<Block> = None;
     let mut private_keys = private_keys(text.as_bytes()).into_iter().peekable();
 
@@ -58,18 +59,22 @@ pub fn spans(source: &Source, entries: &[Span]) -> Vec<Span> {
         if let Some(start) = value_start {
             let value = whole[start..].trim_start();
             spans.push(Span::new(line.end - value.len(), line.end));
-            aliases.extend(value.strip_prefix('*').map(anchor_name));
+            aliases.extend(alias_name(value));
         }
         let values = inner
             .iter()
             .filter_map(|span| whole.get(span.start..span.end));
-        aliases.extend(values.filter_map(|value| value.strip_prefix('*').map(anchor_name)));
+        aliases.extend(values.filter_map(alias_name));
         let in_file = |s: Span| Span::new(s.start + line.start, s.end + line.start);
         spans.extend(inner.into_iter().map(in_file));
     }
 
     spans.extend(secret_anchors(text, aliases));
     merged(spans)
+}
+
+fn alias_name(value: &str) -> Option<&str> {
+    value.strip_prefix('*').map(anchor_name)
 }
 
 /// The name at the start of a text, after the `*` of an alias or the `&` of an anchor. A `&` in a

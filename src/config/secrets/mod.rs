@@ -7,11 +7,13 @@ mod file;
 mod find;
 mod forms;
 mod generated;
+pub(super) mod likely;
 pub(super) mod names;
 
 pub use command::{command_secrets, has_unusual_digits, is_flag_name};
 pub use file::{Masked, spans, values};
 pub(crate) use generated::looks_generated;
+pub use likely::likely_secrets;
 pub use names::{HIDDEN, is_sensitive};
 
 use super::source::Span;

@@ -4,6 +4,7 @@
 mod changes;
 mod forged;
 mod snapshots;
+mod variables;
 
 use std::collections::BTreeSet;
 use std::ffi::OsString;

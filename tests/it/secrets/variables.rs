@@ -1,0 +1,116 @@
+//! Secrets under names that fctl does not know, in the lines beside a finding.
+
+use crate::given_files::repository;
+use crate::setup_faults::{assert_finding, cluster};
+use crate::support::fctl;
+
+const RANDOM: &str = "h7kq2Zx9Lm4Tb8Wc1Rd5";
+
+fn output(arguments: &[&str], name: &str, text: &str) -> String {
+    let directory = repository(&[(name, text)]);
+    let arguments = arguments.iter().copied().chain([name]);
+    fctl(arguments).dir(directory.path()).run().stdout
+}
+
+/// The report for a service whose last lines stand above a finding.
+fn compose_report(lines: &str) -> String {
+    let text = format!(
+        "x-key: &key h7kq2\nservices:\n  boss:\n    command: jobmanager\n    environment:{lines}\n    \
+         image: flink:1.17-java17\n"
+    );
+    let report = output(&["validate", "-v"], "compose.yaml", &text);
+    assert!(report.contains("│     image: flink"), "{report}");
+    report
+}
+
+#[test]
+fn variables_of_a_service() {
+    for lines in [
+        " [AZURE_STORAGE_KEY=h7kq2]",
+        " {OPENAI_KEY: h7kq2}",
+        "\n    - AIRFLOW__CORE__FERNET_KEY=two h7kq2",
+        "\n    - \"ADMIN_KEY_2=${ADMIN_KEY:-h7kq2}\"",
+        "\n    # - HASH_SALT=h7kq2\n    - A=b",
+        "\n      DB_PASSWORT: 'h7kq2'",
+        "\n      GITHUB_PAT: >-\n        h7kq2",
+        "\n      STORAGEKEY:\n        h7kq2",
+        "\n      slackWebhook: https://hooks.example/h7kq2",
+        &format!("\n      ANYTHING: {RANDOM}"),
+        &format!("\n      ANYTHING: &a \"{RANDOM}\" # a note"),
+        &format!("\n    - OPTIONS=-Dlicense={RANDOM}"),
+    ] {
+        let report = compose_report(lines);
+        assert!(!report.contains("h7kq2"), "{report}");
+    }
+}
+
+#[test]
+fn harmless_variables_are_shown() {
+    for variable in [
+        "KAFKA_SERVERS=kafka:9092",
+        "STORAGE_KEY=${STORAGE_KEY}",
+        "AUTH_ENABLED=false",
+        "KEYCLOAK_REALM=orders",
+        &format!("CLUSTER_ID={RANDOM}"),
+        &format!("SOURCE=jobs:{RANDOM}"),
+    ] {
+        let report = compose_report(&format!("\n    - {variable}"));
+        assert!(report.contains(variable), "{report}");
+    }
+}
+
+#[test]
+fn variables_of_a_pod() {
+    for variable in [
+        "- {name: STORAGE_KEY, value: h7kq2}",
+        "- {value: h7kq2, name: STORAGE_KEY}",
+        "- name: A\n      value: b\n    - value: h7kq2\n      name: \"STORAGE_KEY\"",
+        "- name: STORAGE_KEY\n      # note: new\n      value: |\n        h7kq2",
+        &format!("- name: ANYTHING\n      value: {RANDOM}"),
+    ] {
+        let text = format!(
+            "apiVersion: v1\nkind: Pod\nmetadata: {{name: boss}}\nspec:\n  containers:\n  - name: flink\n    \
+             args: [jobmanager]\n    env:\n    {variable}\n    image: flink:1.17-java17\n"
+        );
+        let report = output(&["validate", "-v"], "pod.yaml", &text);
+        assert!(report.contains("│     image: flink"), "{report}");
+        assert!(!report.contains("h7kq2"), "{report}");
+    }
+}
+
+#[test]
+fn options_are_masked_but_are_no_findings() {
+    let text = format!(
+        "containerized.master.env.STORAGE_KEY: h7kq2\nrest.port: x\nmetrics.reporter.a.license: {RANDOM}\n"
+    );
+    for command in [
+        &["config", "show"][..],
+        &["config", "show", "--format", "json"],
+        &["validate", "-v"],
+    ] {
+        let report = output(command, "flink-conf.yaml", &text);
+        assert!(report.contains("******"), "{report}");
+        assert!(
+            !report.contains("h7kq2") && !report.contains("KY006"),
+            "{report}"
+        );
+    }
+
+    let plain = output(
+        &["config", "show", "--show-secrets"],
+        "flink-conf.yaml",
+        &text,
+    );
+    assert!(plain.contains(RANDOM), "{plain}");
+}
+
+#[test]
+fn the_key_for_azure_is_a_finding() {
+    for (name, expected) in [
+        ("AZURE_STORAGE_KEY", "is a secret in clear text"),
+        ("PUBLIC_KEY", ""),
+    ] {
+        let text = cluster(&format!("environment: [{name}={RANDOM}]"));
+        assert_finding("KY006", &[("compose.yaml", &text)], expected);
+    }
+}
