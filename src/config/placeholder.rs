@@ -29,10 +29,11 @@ pub fn has_placeholder(value: &str) -> bool {
 
 /// True for `<configured_by_entrypoint>`. Unlike `<your_host>`, it does not wait for the user.
 fn names_its_source(value: &str) -> bool {
-    let inner = value
-        .strip_prefix('<')
-        .and_then(|rest| rest.strip_suffix('>'));
-    let words = inner.unwrap_or("").to_lowercase().replace(['-', '_'], " ");
+    if !value.starts_with('<') || !value.ends_with('>') {
+        return false;
+    }
+
+    let words = value[1..].to_lowercase().replace(['-', '_'], " ");
     words.split_once(" by ").is_some_and(|(action, source)| {
         ["configured", "filled", "generated", "set"].contains(&action)
             && !source.contains("you")

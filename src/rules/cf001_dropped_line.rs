@@ -341,13 +341,13 @@ fn report_same_mistake(
     let key = first.key;
     let (message, title) = if others.is_empty() {
         (
-            format!("`{key}` is not set: Flink ignores this line"),
+            format!("`{key}` is not set here: Flink ignores this line"),
             format!("write `{key}: ...`"),
         )
     } else {
         let more = counted(others.len(), "more option");
         (
-            format!("`{key}` and {more} are not set: Flink ignores these lines"),
+            format!("`{key}` and {more} are not set here: Flink ignores these lines"),
             "write `: ` between key and value".to_owned(),
         )
     };

@@ -45,7 +45,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .at(
                 unset_severity(key),
                 blanks,
-                format!("`{key}` is not set: Flink ignores a line with a tab after the colon"),
+                format!("`{key}` is not set here: Flink ignores a line with a tab after the colon"),
             )
             .note("must be a space")
             .key(key)

@@ -20,7 +20,9 @@ Compose files that start Flink:
   warning, because version 1.29 reads such a file unless it has `version`. fctl checks the containers only below `services`.
 - A key is misspelt or at the wrong place, for example a service below `networks`.
 - `ports`, `volumes`, `environment` or a similar key is empty, or has a single value instead of a list.
-- An entry in the map of `depends_on` is empty, or one in the list of `environment` is written as `- NAME: value`.
+- An entry in the map of `depends_on` is empty, or one in the list of `environment` is written as `- NAME: value`. The report
+  masks all values of such a list.
+- An entry of `ports` or `volumes` has a space behind its colon.
 - In a `healthcheck`, a duration has no valid unit, or the list in `test` does not begin with `CMD`, `CMD-SHELL` or `NONE`.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a file beside or above it can use
@@ -52,7 +54,7 @@ Compose files that start Flink:
 - The tag of Flink's image names a version of Java or Scala that the Flink version does not have, such as `1.17-java17`,
   or a patch release that does not exist, such as `1.18.3`.
 
-The rule reports up to ten missing names, or the first double key of up to ten maps.
+The rule knows the usual mistakes; `docker compose config` checks the whole schema. It reports up to ten missing names, or the first double key of up to ten maps.
 `docker compose -f` can merge files, so the rule is silent about
 a missing name in an override file, and if another YAML file in the same directory or the one above defines the name. The rule still
 reports the name if a script or README starts the file alone, with `compose -f FILE up`.
@@ -196,8 +198,9 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             help.clone(),
         ),
         Refusal::WrongType { key, expected } => type_message_and_help(key, expected),
-        Refusal::MapAsVariable { is_option: true } => map_message_and_help(OPTION_HELP),
-        Refusal::MapAsVariable { is_option: false } => map_message_and_help(VARIABLE_HELP),
+        Refusal::MapAsVariable { is_option: true } => map_message_and_help("environment", OPTION_HELP),
+        Refusal::MapAsVariable { is_option: false } => map_message_and_help("environment", VARIABLE_HELP),
+        Refusal::MapAsPair { list } => map_message_and_help(list, PAIR_HELP),
         Refusal::TestWithoutKind => (
             "the list in `test` does not begin with `CMD` or `CMD-SHELL`: Docker Compose refuses the file".to_owned(),
             "write the command as one string, as in `test: curl -f http://localhost:8081`".to_owned(),
@@ -247,11 +250,12 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
 const OPTION_HELP: &str = "for an option of Flink, write `- |`, below it `FLINK_PROPERTIES=`, and then each `key: value` without a dash; otherwise write `- name=value`";
 const VARIABLE_HELP: &str =
     "write `- NAME=value`; if the value contains `: `, also put the entry in quotes";
+const PAIR_HELP: &str = "write `- SOURCE:TARGET`, without a space behind the colon";
 
-fn map_message_and_help(help: &str) -> (String, String) {
+fn map_message_and_help(list: &str, help: &str) -> (String, String) {
     let message =
-        "YAML reads this entry of `environment` as a map: Docker Compose refuses the file";
-    (message.to_owned(), help.to_owned())
+        format!("YAML reads this entry of `{list}` as a map: Docker Compose refuses the file");
+    (message, help.to_owned())
 }
 
 fn type_message_and_help(key: &str, expected: &str) -> (String, String) {

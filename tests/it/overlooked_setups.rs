@@ -104,6 +104,10 @@ fn unrelated_files_bring_no_python() {
     let merge = ("up.sh", "docker compose -f compose.yaml -f more/b.yaml up");
 
     assert!(is_reported(&[("Dockerfile", LINK)]));
+    assert!(is_reported(&[
+        ("Dockerfile", LINK),
+        ("build.sh", "docker build -t flink-python .")
+    ]));
     assert!(is_reported(&[("README.md", "Secondary alternatives")]));
     assert!(is_reported(&[
         merge,
@@ -113,6 +117,10 @@ fn unrelated_files_bring_no_python() {
     assert!(!is_reported(&[
         ("Dockerfile", LINK),
         ("build.sh", "docker build -t flink:1.20.1 .")
+    ]));
+    assert!(!is_reported(&[
+        ("Dockerfile", LINK),
+        ("build.sh", "docker tag own flink:1.20.1")
     ]));
     assert!(!is_reported(&[("README.md", "Install Miniconda")]));
     assert!(!is_reported(&[

@@ -19,6 +19,7 @@ fn a_text_in_place_of_the_variables_is_one_mistake() {
 fn a_variable_in_a_list_has_no_colon() {
     for (entry, expected) in [
         ("TZ: UTC", "write `- NAME=value`"),
+        ("TZ:", "write `- NAME=value`"),
         ("JAVA_OPTS=-Da: b", "in quotes"),
         ("rest.port: 8081", "below it `FLINK_PROPERTIES=`"),
         ("'JAVA_OPTS=-Da: b'", ""),
@@ -27,6 +28,24 @@ fn a_variable_in_a_list_has_no_colon() {
     ] {
         let text = cluster(&format!("environment:\n    - {entry}"));
         assert_finding("MA020", &[("compose.yaml", &text)], expected);
+    }
+}
+
+#[test]
+fn a_service_is_not_written_like_a_pod() {
+    for (lines, expected) in [
+        ("ports:\n    - 8081: 8081", "without a space"),
+        ("volumes:\n    - ./a: /a", "without a space"),
+        ("ports:\n    - target: 8081", ""),
+        ("ports:\n    - {ports}", ""),
+        (
+            "deploy: {resources: {requests: {}}}",
+            "write `reservations`",
+        ),
+        ("deploy: {resources: {limits: {cpu: 1}}}", "write `cpus`"),
+        ("healthcheck: {test: a, timeout: 0}", "is not a duration"),
+    ] {
+        assert_finding("MA020", &[("compose.yaml", &cluster(lines))], expected);
     }
 }
 

@@ -19,6 +19,7 @@ mod clients;
 mod compare;
 mod compose;
 mod compose_pull;
+mod compose_refusals;
 mod connectors;
 mod delays;
 mod ha_damage;

@@ -201,20 +201,23 @@ pub(super) fn operator_versions(text: &str) -> impl Iterator<Item = (u32, u32)> 
     })
 }
 
-/// True if a script or a page around a compose file builds an image under a name of Flink's own.
+/// True if a script or a page around a compose file gives an image a name of Flink's own.
 pub(super) fn may_replace_flink_image(path: &Path, bounds: &Bounds) -> bool {
-    let takes_name = |text: &str| {
+    let is_of_flink =
+        |image: &str| matches!(image.split(':').next(), Some("flink" | "apache/flink"));
+
+    any_file_around(path, bounds, is_script, |text| {
         let words: Vec<&str> = text
             .split(|c: char| c.is_whitespace() || "\"'=\\".contains(c))
             .filter(|word| !word.is_empty())
             .collect();
-        words.windows(2).any(|pair| {
-            let name = pair[1].split(':').next().unwrap_or("");
-            ["-t", "--tag"].contains(&pair[0]) && ["flink", "apache/flink"].contains(&name)
+        let has_build = text.contains("build");
+
+        (0..words.len()).any(|start| match words[start..] {
+            ["-t" | "--tag", image, ..] => has_build && is_of_flink(image),
+            ["docker" | "image" | "podman", "tag", _, image, ..] => is_of_flink(image),
+            _ => false,
         })
-    };
-    any_file_around(path, bounds, is_script, |text| {
-        text.contains("build") && takes_name(text)
     })
 }
 

@@ -3,7 +3,9 @@
 use super::cache::Cache;
 use super::containers::{DescribedContainer, read_text};
 use super::exercise::{is_page, may_be_exercise};
-use super::files_around::{any_file_around, files_around, is_script, is_yaml};
+use super::files_around::{
+    any_file_around, files_around, is_script, is_yaml, may_replace_flink_image,
+};
 use super::job_jar::submitted_jar_fault;
 use super::missing_paths::{has_files, is_missing_file};
 use super::project_files::{ProjectFiles, repository_root};
@@ -400,17 +402,9 @@ fn lacks_python(container: &DescribedContainer, bounds: &Bounds) -> bool {
             }));
 
     // No Dockerfile changes an image that is pulled, unless a build takes the name of that image.
-    let takes_name = |text: &str| {
-        contains_any(
-            text,
-            &["-t flink", "-t apache/flink", "--tag", "docker tag"],
-        )
-    };
-    let is_pulled = || {
-        container.has_official_image
-            && !any_file_around(&container.path, bounds, is_script, takes_name)
-    };
-    let ignores_dockerfiles = is_plain && is_pulled();
+    let ignores_dockerfiles = is_plain
+        && container.has_official_image
+        && !may_replace_flink_image(&container.path, bounds);
     let can_add_python = |path: &Path| {
         is_script(path)
             && !(ignores_dockerfiles && is_dockerfile_name(file_name(&path.to_string_lossy())))

@@ -27,6 +27,8 @@ pub enum Refusal {
     WrongType { key: String, expected: &'static str },
     /// `- NAME: value` in `environment`. `is_option` is true for a name with a dot.
     MapAsVariable { is_option: bool },
+    /// `- a: b` in `ports` or `volumes`.
+    MapAsPair { list: &'static str },
     /// The list in `test` of a health check begins with another word than `CMD` or `CMD-SHELL`.
     TestWithoutKind,
     /// A duration of a health check has no unit, or an unknown one.

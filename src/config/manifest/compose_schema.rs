@@ -24,16 +24,23 @@ const SERVICE_KEYS: &str = "\
     security_opt shm_size stdin_open stop_grace_period stop_signal storage_opt sysctls tmpfs tty ulimits \
     use_api_socket user userns_mode uts volumes volumes_from working_dir";
 
-/// The maps inside of a service, each with its keys.
-const SERVICE_MAPS: [(&str, &str); 2] = [
+/// The paths of the maps inside of a service, each with its keys.
+const SERVICE_MAPS: [(&[&str], &str); 6] = [
     (
-        "deploy",
+        &["deploy"],
         "endpoint_mode labels mode placement replicas resources restart_policy rollback_config update_config",
     ),
+    (&["deploy", "resources"], "limits reservations"),
+    (&["deploy", "resources", "limits"], "cpus memory pids"),
     (
-        "healthcheck",
+        &["deploy", "resources", "reservations"],
+        "cpus devices generic_resources memory",
+    ),
+    (
+        &["healthcheck"],
         "disable interval retries start_interval start_period test timeout",
     ),
+    (&["logging"], "driver options"),
 ];
 
 /// The sections beside `services`, each with the keys of its entries.
@@ -107,9 +114,14 @@ fn service_refusal(name: Part<'_>, service: Part<'_>) -> Option<(Refusal, Span)>
         return Some(unknown_key(key, value, &parent, SERVICE_KEYS));
     }
 
-    let in_map = SERVICE_MAPS.into_iter().find_map(|(map, keys)| {
-        let (key, value) = unknown_entry(service.get(map)?, keys)?;
-        Some(unknown_key(key, value, &format!("`{map}`"), keys))
+    let in_map = SERVICE_MAPS.into_iter().find_map(|(path, keys)| {
+        let (key, value) = unknown_entry(service.at(path)?, keys)?;
+        Some(unknown_key(
+            key,
+            value,
+            &format!("`{}`", path.last()?),
+            keys,
+        ))
     });
     let in_dependencies = || {
         let mut dependencies = entries(service.get("depends_on")?);
@@ -120,6 +132,7 @@ fn service_refusal(name: Part<'_>, service: Part<'_>) -> Option<(Refusal, Span)>
         .or_else(in_dependencies)
         .or_else(|| health_check_refusal(service))
         .or_else(|| map_as_variable(service))
+        .or_else(|| map_as_pair(service))
         .or_else(|| {
             entries(service).find_map(|(key, value)| {
                 let key_text = key.text()?;
@@ -134,15 +147,31 @@ fn service_refusal(name: Part<'_>, service: Part<'_>) -> Option<(Refusal, Span)>
 /// The first `- NAME: value` in the list of `environment`. CF018 reports it for `FLINK_PROPERTIES`.
 pub(super) fn map_as_variable(service: Part<'_>) -> Option<(Refusal, Span)> {
     let items = service.get("environment")?.items().take(MOST_ENTRIES);
-    let (key, _) = items
-        .filter_map(|item| item.pairs().next())
-        .find(|(key, value)| {
-            // `- {name}` and `- {{ name }}` belong to a template.
-            !value.is_null() && key.text().is_some_and(|name| !name.starts_with(PROPERTIES))
-        })?;
+    let key = items
+        .filter_map(first_key)
+        .find(|key| key.text().is_some_and(|name| !name.starts_with(PROPERTIES)))?;
     let name = key.text()?.split('=').next()?;
     let is_option = name.contains('.');
     Some((Refusal::MapAsVariable { is_option }, key.span()))
+}
+
+/// The first `- 8081: 8081` in `ports`, or `- ./conf: /opt/flink/conf` in `volumes`.
+fn map_as_pair(service: Part<'_>) -> Option<(Refusal, Span)> {
+    ["ports", "volumes"].into_iter().find_map(|list| {
+        let items = service.get(list)?.items().take(MOST_ENTRIES);
+        // The long form of an entry has several keys, or only `target`.
+        let mut keys = items
+            .filter(|item| item.pairs().nth(1).is_none() && item.get("target").is_none())
+            .filter_map(first_key);
+        Some((Refusal::MapAsPair { list }, keys.next()?.span()))
+    })
+}
+
+/// The first key of a list's item that is a map. `None` for `- {name}`, which belongs to a template.
+fn first_key(item: Part<'_>) -> Option<Part<'_>> {
+    let (key, value) = item.pairs().next()?;
+    let has_braces = item.span().start < key.span().start;
+    (!has_braces || !value.is_null()).then_some(key)
 }
 
 /// Checks the beginning of `test`, and the durations.
@@ -166,7 +195,8 @@ fn health_check_refusal(service: Part<'_>) -> Option<(Refusal, Span)> {
     DURATIONS.into_iter().find_map(|key| {
         let value = check.get(key).filter(|value| is_scalar(*value))?;
         let refusal = Refusal::NoDuration { key };
-        is_wrong_duration(value.text()?).then(|| (refusal, value.span()))
+        let is_number = value.text() == Some("0") && value.is_typed();
+        (is_number || is_wrong_duration(value.text()?)).then(|| (refusal, value.span()))
     })
 }
 
@@ -223,7 +253,7 @@ fn unknown_key(key: Part<'_>, value: Part<'_>, parent: &str, keys: &str) -> (Ref
         "move this service below `services`, as far indented as the other services".to_owned()
     } else if let Some((_, new)) = old_key {
         format!("write {new} instead, for each service that has this key")
-    } else if let Some(meant) = similar_key(key_text, keys) {
+    } else if let Some(meant) = similar_key(key_text, keys).or_else(|| own_name(key_text, keys)) {
         format!("write `{meant}`")
     } else {
         "correct its indentation, or delete it".to_owned()
@@ -251,6 +281,16 @@ fn similar_key<'a>(key: &str, keys: &'a str) -> Option<&'a str> {
     let distances = near.map(|known| (osa_distance(known, key), known));
     let (distance, nearest) = distances.min()?;
     (distance <= 2).then_some(nearest)
+}
+
+/// What Docker Compose calls a key of Kubernetes.
+fn own_name<'a>(key: &str, keys: &'a str) -> Option<&'a str> {
+    let name = match key {
+        "cpu" => "cpus",
+        "requests" => "reservations",
+        _ => return None,
+    };
+    keys.split(' ').find(|known| *known == name)
 }
 
 fn is_service(part: Part<'_>) -> bool {

@@ -98,15 +98,16 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
                 continue;
             }
 
-            let is_variable = |part: &Part<'_>| {
-                part.text()
-                    .is_some_and(|text| text.contains('=') && !text.starts_with(PROPERTIES))
-            };
             for item in list(service, "environment") {
-                let keys = item.pairs().map(|(key, _)| key).chain([item]);
-                let values = item.pairs().map(|(_, value)| value);
-                for part in keys.filter(is_variable).chain(values) {
-                    self.found.hide(name, part);
+                if is_assignment(item) {
+                    self.found.hide(name, item);
+                }
+                for (key, value) in item.pairs() {
+                    // In `- NAME=a: b`, a part of the value is in the key.
+                    if is_assignment(key) {
+                        self.found.hide(name, key);
+                    }
+                    self.found.hide(name, value);
                 }
             }
         }
@@ -482,6 +483,12 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
             self.found.hide(copy, value);
         }
     }
+}
+
+/// True for `NAME=value`, unless it sets Flink's options.
+fn is_assignment(part: Part<'_>) -> bool {
+    part.text()
+        .is_some_and(|text| text.contains('=') && !text.starts_with(PROPERTIES))
 }
 
 /// `restart-strategy` for `FLINK_PROPERTIES=restart-strategy`.

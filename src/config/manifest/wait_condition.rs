@@ -198,8 +198,10 @@ fn loop_condition(statement: &str) -> Option<&str> {
 }
 
 fn has_closed_quotes(text: &str) -> bool {
-    // A further line break only ends a part if it is outside of quotes.
-    split_outside_quotes(&format!("{text}\n"), "\n").last() == Some("")
+    // Inside of open quotes, a line break at the end would belong to the last part.
+    let with_line_break = format!("{text}\n");
+    let last_part = split_outside_quotes(&with_line_break, "\n").last();
+    last_part.is_some_and(str::is_empty)
 }
 
 /// False if the last of these statements is in an `if`, a `case`, or a function that `script` does

@@ -1,0 +1,90 @@
+//! MA020 must be an error exactly where each version of Docker Compose refuses one of these services.
+
+use crate::compose::programs;
+use std::fs;
+use std::path::Path;
+use std::process::{Command, Output};
+
+/// Mistakes, and correct lines that look like them.
+const LINES: &[&str] = &[
+    "environment: A=b",
+    "environment: [A=b]",
+    "environment:\n    - A: b",
+    "environment:\n    - A:",
+    "environment:\n    - A=b: c",
+    "environment:\n    - 'A=b: c'",
+    "environment:\n      A:",
+    "ports:",
+    "ports: 8081:8081",
+    "ports:\n    - 8081: 8081",
+    "ports:\n    - 8081:8081",
+    "ports:\n    - target: 8081",
+    "volumes:\n    - ./a: /a",
+    "volumes:\n    - ./a:/a",
+    "volumes:\n    - {type: tmpfs, target: /a}",
+    "volumes: [data:/a]",
+    "depends_on: [other]",
+    "comand: jobmanager",
+    "x-note: a",
+    "healthcheck: {test: [curl, a]}",
+    "healthcheck: {test: [CMD, curl, a]}",
+    "healthcheck: {test: [NONE]}",
+    "healthcheck: {test: a, timeout: 0}",
+    "healthcheck: {test: a, timeout: '0'}",
+    "healthcheck: {test: a, interval: 10}",
+    "healthcheck: {test: a, interval: 5 s}",
+    "healthcheck: {test: a, interval: 1m30s}",
+    "healthcheck: {test: a, start_period: 1min}",
+    "healthcheck: {test: a, start_period: 1d}",
+    "healthcheck: {test: a, retry: 3}",
+    "deploy: {memory: 1g}",
+    "deploy: {resources: {memory: 1g}}",
+    "deploy: {resources: {requests: {memory: 1g}}}",
+    "deploy: {resources: {limits: {cpu: 1}}}",
+    "deploy: {resources: {limits: {cpus: 1, memory: 4g, pids: 999}}}",
+    "deploy: {resources: {reservations: {pids: 999}}}",
+    "deploy: {resources: {reservations: {cpus: 1, memory: 1g, devices: [], generic_resources: []}}}",
+    "logging: {max-size: 1m}",
+    "logging: {driver: local, options: {max-size: 1m}}",
+    "user: ${NAME:flink}",
+    "user: ${NAME:-flink}",
+    "container_name: boss\n    scale: 2",
+];
+
+fn run(program: &Path, arguments: &[&str], directory: &Path) -> Output {
+    Command::new(program)
+        .env_clear()
+        .env("HOME", directory)
+        .args(arguments)
+        .current_dir(directory)
+        .output()
+        .expect("the program runs")
+}
+
+#[test]
+#[ignore = "needs Docker Compose: tests/run oracle"]
+fn fctl_refuses_what_docker_compose_refuses() {
+    let (scratch, programs) = (crate::scratch(), programs());
+    let directory = scratch.path();
+
+    for lines in LINES {
+        let text = format!(
+            "services:\n  boss:\n    image: flink:1.20.1\n    command: jobmanager\n    {lines}\n"
+        );
+        fs::write(directory.join("compose.yaml"), text).expect("a file");
+
+        let is_refused = programs.iter().all(|program| {
+            let answer = run(program, &["-p", "test", "config", "-q"], directory);
+            !answer.status.success()
+        });
+        let fctl = Path::new(env!("CARGO_BIN_EXE_fctl"));
+        let report = run(fctl, &["validate", "compose.yaml"], directory).stdout;
+        let report = String::from_utf8_lossy(&report);
+        assert!(!report.is_empty(), "{lines}");
+        assert_eq!(
+            report.contains("error [MA020]"),
+            is_refused,
+            "{lines}\n{report}"
+        );
+    }
+}
