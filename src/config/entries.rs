@@ -2,8 +2,8 @@
 //! and whether Flink would start.
 
 use super::java;
-use super::secrets::likely::is_likely_secret;
 use super::secrets::names::{HIDDEN, is_sensitive};
+use super::secrets::pairs::without_likely_secrets;
 use super::source::Span;
 use foldhash::fast::RandomState;
 use std::collections::HashMap;
@@ -62,12 +62,12 @@ impl Entry {
         }
     }
 
-    /// `text`, which was made from the value, or a mask if the value can be secret.
-    pub fn shown(&self, text: String) -> String {
-        if self.secret || is_likely_secret(&self.key, &text) {
+    /// `text`, which was made from the value, with masks for what can be secret.
+    pub fn shown(&self, text: &str) -> String {
+        if self.secret {
             return HIDDEN.to_owned();
         }
-        text
+        without_likely_secrets(&self.key, text)
     }
 
     /// The value as a text (`String.valueOf`). Flink converts this text to the type of the option.

@@ -29,11 +29,12 @@ pub fn has_placeholder(value: &str) -> bool {
 
 /// True for `<configured_by_entrypoint>`. Unlike `<your_host>`, it does not wait for the user.
 fn names_its_source(value: &str) -> bool {
-    if !value.starts_with('<') || !value.ends_with('>') {
+    let inner = value.strip_prefix('<');
+    let Some(inner) = inner.and_then(|rest| rest.strip_suffix('>')) else {
         return false;
-    }
+    };
 
-    let words = value[1..].to_lowercase().replace(['-', '_'], " ");
+    let words = inner.to_lowercase().replace(['-', '_'], " ");
     words.split_once(" by ").is_some_and(|(action, source)| {
         ["configured", "filled", "generated", "set"].contains(&action)
             && !source.contains("you")

@@ -132,6 +132,7 @@ mod tests {
             assert_eq!(secrets::masked(key, &default), default, "{key}");
             for text in [format!("{key}: {default}"), format!("-D{key}={default}")] {
                 assert_eq!(secrets::text(&text), text);
+                assert_eq!(secrets::likely_secrets(&text), [], "{text}");
             }
         }
     }

@@ -118,7 +118,7 @@ fn is_host(key: &str) -> bool {
 
 /// The beginning of a value as a message shows it, without secrets.
 pub(super) fn shown_value(entry: &Entry, value: &str) -> String {
-    shortened(&entry.shown(without_secrets(value)))
+    shortened(&entry.shown(&without_secrets(value)))
 }
 
 /// What Flink does with the value of an entry where `meant` was meant. `None` if it reads both in the

@@ -133,7 +133,7 @@ impl Subject<'_> {
 
     /// The value of an entry as a message may show it, without secrets.
     pub fn shown(&self, entry: &Entry) -> String {
-        entry.shown(without_secrets(&entry.text()))
+        entry.shown(&without_secrets(&entry.text()))
     }
 
     /// How many attempts YARN gives the JobManager. `None` without YARN or without high

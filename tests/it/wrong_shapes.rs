@@ -37,6 +37,7 @@ fn a_service_is_not_written_like_a_pod() {
         ("ports:\n    - 8081: 8081", "without a space"),
         ("volumes:\n    - ./a: /a", "without a space"),
         ("ports:\n    - target: 8081", ""),
+        ("ports:\n    - published: 8081", ""),
         ("ports:\n    - {ports}", ""),
         (
             "deploy: {resources: {requests: {}}}",

@@ -109,7 +109,7 @@ fn options_data(loaded: &LoadedConfig, shown: ShownOptions) -> Value {
         let value = if shown == ShownOptions::Plain {
             text
         } else {
-            entry.shown(text)
+            entry.shown(&text)
         };
         values.insert(&entry.key, value);
     }

@@ -107,7 +107,7 @@ impl ComparedConfig {
         let Some(entry) = self.entry(key) else {
             return "-".to_owned();
         };
-        let value = entry.shown(entry.raw.yaml_text());
+        let value = entry.shown(&entry.raw.yaml_text());
         if entry.key == key {
             value
         } else {
@@ -123,7 +123,7 @@ impl ComparedConfig {
             "path": source.name,
             "line": source.position(entry.key_span.start).line,
             "key": entry.key,
-            "value": entry.shown(entry.raw.yaml_text()),
+            "value": entry.shown(&entry.raw.yaml_text()),
         }))
     }
 }

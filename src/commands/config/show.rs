@@ -112,7 +112,7 @@ fn row(loaded: &LoadedConfig, entry: &Entry, args: &Show) -> Vec<String> {
     let shown = if args.show_secrets {
         value
     } else {
-        entry.shown(value)
+        entry.shown(&value)
     };
 
     let origin = match entry.origin {

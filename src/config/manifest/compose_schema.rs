@@ -157,13 +157,15 @@ pub(super) fn map_as_variable(service: Part<'_>) -> Option<(Refusal, Span)> {
 
 /// The first `- 8081: 8081` in `ports`, or `- ./conf: /opt/flink/conf` in `volumes`.
 fn map_as_pair(service: Part<'_>) -> Option<(Refusal, Span)> {
+    const LONG_FORM_KEYS: &str = "app_protocol bind consistency host_ip image mode name protocol \
+        published read_only source target tmpfs type volume";
+
     ["ports", "volumes"].into_iter().find_map(|list| {
         let items = service.get(list)?.items().take(MOST_ENTRIES);
-        // The long form of an entry has several keys, or only `target`.
-        let mut keys = items
-            .filter(|item| item.pairs().nth(1).is_none() && item.get("target").is_none())
-            .filter_map(first_key);
-        Some((Refusal::MapAsPair { list }, keys.next()?.span()))
+        let single_pairs = items.filter(|item| item.pairs().nth(1).is_none());
+        let mut keys = single_pairs.filter_map(first_key);
+        let key = keys.find(|key| !is_allowed(*key, LONG_FORM_KEYS))?;
+        Some((Refusal::MapAsPair { list }, key.span()))
     })
 }
 
@@ -195,8 +197,8 @@ fn health_check_refusal(service: Part<'_>) -> Option<(Refusal, Span)> {
     DURATIONS.into_iter().find_map(|key| {
         let value = check.get(key).filter(|value| is_scalar(*value))?;
         let refusal = Refusal::NoDuration { key };
-        let is_number = value.text() == Some("0") && value.is_typed();
-        (is_number || is_wrong_duration(value.text()?)).then(|| (refusal, value.span()))
+        let is_bare_zero = value.text() == Some("0") && value.is_typed();
+        (is_bare_zero || is_wrong_duration(value.text()?)).then(|| (refusal, value.span()))
     })
 }
 
@@ -253,7 +255,9 @@ fn unknown_key(key: Part<'_>, value: Part<'_>, parent: &str, keys: &str) -> (Ref
         "move this service below `services`, as far indented as the other services".to_owned()
     } else if let Some((_, new)) = old_key {
         format!("write {new} instead, for each service that has this key")
-    } else if let Some(meant) = similar_key(key_text, keys).or_else(|| own_name(key_text, keys)) {
+    } else if let Some(meant) =
+        similar_key(key_text, keys).or_else(|| name_in_compose(key_text, keys))
+    {
         format!("write `{meant}`")
     } else {
         "correct its indentation, or delete it".to_owned()
@@ -284,7 +288,7 @@ fn similar_key<'a>(key: &str, keys: &'a str) -> Option<&'a str> {
 }
 
 /// What Docker Compose calls a key of Kubernetes.
-fn own_name<'a>(key: &str, keys: &'a str) -> Option<&'a str> {
+fn name_in_compose<'a>(key: &str, keys: &'a str) -> Option<&'a str> {
     let name = match key {
         "cpu" => "cpus",
         "requests" => "reservations",

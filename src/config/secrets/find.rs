@@ -4,7 +4,7 @@
 //! The time must not grow faster than the text, because lines and znodes can have megabytes.
 
 use super::forms;
-use super::names::{is_header, is_host, is_sensitive};
+use super::names::{HIDDEN, is_header, is_host, is_sensitive};
 use crate::config::source::Span;
 
 /// File systems whose URIs have no password. After `host:port/`, an `@` belongs to the path.
@@ -77,6 +77,20 @@ pub(super) fn merged(mut spans: Vec<Span>) -> Vec<Span> {
         }
     }
     out
+}
+
+/// Replaces each span by [`HIDDEN`].
+pub(super) fn mask_spans(text: &str, secrets: &[Span]) -> String {
+    let mut shown = String::with_capacity(text.len());
+    let mut at = 0;
+    for span in secrets {
+        // A span never splits a character, because only ASCII characters begin and end a secret.
+        shown.push_str(text.get(at..span.start).unwrap_or(""));
+        shown.push_str(HIDDEN);
+        at = span.end;
+    }
+    shown.push_str(text.get(at..).unwrap_or(""));
+    shown
 }
 
 fn is_blank(byte: u8) -> bool {
@@ -379,7 +393,7 @@ fn closing_quote(text: &[u8], mut at: usize, quote: u8) -> Option<usize> {
 }
 
 /// The end of an argument of a command line: the next blank outside of quotes.
-fn end_of_argument(text: &[u8], mut at: usize) -> usize {
+pub(super) fn end_of_argument(text: &[u8], mut at: usize) -> usize {
     while let Some(byte) = text.get(at).filter(|b| !is_blank(**b)) {
         at = match byte {
             b'\\' => at + 2,

@@ -1,192 +1,128 @@
-//! Finds values that can be secrets, although `names` does not know their names: `STORAGE_KEY=...`, or a
-//! random text. They are masked, but they are no finding, because `PARTITION_KEY` looks the same.
+//! Decides whether a value can be a secret, although `names` does not know its name: `STORAGE_KEY=...`,
+//! or a random text. Such a value is masked, but it is no finding, because `CACHE_KEY` looks the same.
 
 use super::generated::looks_generated;
-use crate::config::source::{Span, floor_boundary, line_spans};
+use crate::config::source::floor_boundary;
 
-/// A variable with one of these words in its name can have a secret.
-const SECRET_WORDS: [&str; 13] = [
-    "AUTH", "CRED", "CREDS", "DSN", "KEYS", "LICENCE", "LICENSE", "PAT", "PIN", "PW", "PWD",
-    "SALT", "SAS",
-];
+/// A name that ends with one of these words can have a secret.
+const SECRET_WORDS: &str = "cred creds dsn licence license passwort pat pin psw salt sas";
 
-/// A random text is no secret if its name ends with one of these.
-const HARMLESS_ENDS: &str = "\
-    address bucket checksum class classname digest dir endpoint fingerprint host hostname id image jaruri \
-    name namespace path quorum root servers tag topic version";
+/// Behind these words, `key` means no secret.
+const HARMLESS_KEYS: &str =
+    "config file label message partition per primary public routing selector topology";
 
-/// This many bytes show whether a text is random. The limit keeps the search linear.
+/// A random text is no secret if its name ends with one of these words.
+const HARMLESS_WORDS: &str = "address bucket checksum class digest dir endpoint fingerprint host \
+    hostname id image name namespace path ref servers tag topic uid uri uuid version";
+
+/// Flink's options that begin with these words have no secrets under unknown names.
+const FLINK_SECTIONS: &str =
+    "execution high-availability jobmanager kubernetes pipeline security state taskmanager yarn";
+
+/// Parts of addresses that contain a secret: webhooks, and logins for MySQL.
+const SECRET_ADDRESSES: [&str; 3] = ["://hooks.", "/webhook", "@tcp("];
+
+/// Only this many bytes of a value are read, which keeps the search linear.
 const SAMPLE_LENGTH: usize = 128;
 
-const QUOTES: [char; 2] = ['"', '\''];
+pub(super) const QUOTES: [char; 2] = ['"', '\''];
 
 /// True if the value of this variable or option must not be shown.
-pub(crate) fn is_likely_secret(name: &str, value: &str) -> bool {
-    has_secret_name(name, value) || is_random(name, value)
+pub(super) fn is_likely_secret(name: &str, value: &str) -> bool {
+    let sample = sample(value);
+    let words = words_of_name(name);
+
+    is_secret_name(&words) && !is_switch_or_reference(sample)
+        || is_secret_address(&words, sample)
+        || is_random(name, sample) && !is_harmless_name(name, &words)
 }
 
-/// The places of such values in a file. It reads lines, so that it also works for templates and comments.
-pub fn likely_secrets(text: &str) -> Vec<Span> {
-    let mut places: Vec<Span> = Vec::new();
-    // Kubernetes writes a variable as `name` and `value`, in any order.
-    let (mut open_name, mut open_value) = (None, None);
-
-    for pair in line_spans(text).flat_map(|line| pairs_of_line(text, line)) {
-        if places.last().is_some_and(|last| pair.start < last.end) {
-            continue;
-        }
-
-        let place = match pair.name {
-            "name" => {
-                let name = first_word(pair.value);
-                open_name = Some(name);
-                let value = open_value.take();
-                value.and_then(|value| secret_place(text, name, &value))
-            }
-            "value" => {
-                open_value = pair.begins_item.then_some(pair);
-                let name = open_name.take().filter(|_| !pair.begins_item);
-                secret_place(text, name.unwrap_or(pair.name), &pair)
-            }
-            name => secret_place(text, name, &pair),
-        };
-        places.extend(place);
-    }
-    places
+/// The first word of a value, without its quotes.
+pub(super) fn first_word(value: &str) -> &str {
+    words_of_value(sample(value)).next().unwrap_or("")
 }
 
-/// `NAME=value` or `name: value`.
-#[derive(Clone, Copy)]
-struct Pair<'a> {
-    name: &'a str,
-    /// The rest of the line.
-    value: &'a str,
-    /// The place of the value in the file.
-    start: usize,
-    /// The column of the name.
-    column: usize,
-    /// True for the first key of an item: `- name` or `{name`.
-    begins_item: bool,
-    /// False for `image:tag`.
-    is_separate: bool,
+/// The beginning of a value, behind its anchor.
+fn sample(value: &str) -> &str {
+    let text = &value[..floor_boundary(value, SAMPLE_LENGTH)];
+    let behind_anchor = text.split_once(' ').filter(|_| text.starts_with('&'));
+    behind_anchor.map_or(text, |(_, rest)| rest)
 }
 
-fn pairs_of_line(text: &str, line: Span) -> impl Iterator<Item = Pair<'_>> {
-    let whole = text[line.start..line.end].trim_end();
-    let is_in_name = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
-
-    whole.match_indices([':', '=']).map(move |(at, sign)| {
-        let with_name = whole[..at].trim_end().trim_end_matches(QUOTES);
-        let before = with_name.trim_end_matches(is_in_name);
-        let name = &with_name[before.len()..];
-        let before = before.trim_end_matches(QUOTES);
-
-        let rest = &whole[at + 1..];
-        let value = rest.trim_start();
-        Pair {
-            name,
-            value,
-            start: line.start + whole.len() - value.len(),
-            column: before.len(),
-            begins_item: before.trim_end().ends_with(['-', '{']),
-            is_separate: sign == "=" || !rest.starts_with(|c: char| c.is_alphanumeric()),
-        }
-    })
-}
-
-fn secret_place(text: &str, name: &str, pair: &Pair<'_>) -> Option<Span> {
-    let value = value_below(text, pair).unwrap_or(pair.value);
-    let is_secret = has_secret_name(name, value) || pair.is_separate && is_random(name, value);
-    is_secret.then(|| Span::new(pair.start, end_of_value(text, pair)))
-}
-
-/// The next line, if the value begins there.
-fn value_below<'a>(text: &'a str, pair: &Pair<'_>) -> Option<&'a str> {
-    let is_below = ["", "|", "|-", "|+", ">", ">-", ">+"].contains(&pair.value);
-    if !is_below {
-        return None;
-    }
-
-    let rest = &text[pair.start..];
-    let line = line_spans(rest).nth(1)?;
-    let line = &rest[line.start..line.end];
-    (indentation(line) > pair.column).then(|| line.trim_start())
-}
-
-/// The end of the line, or of the last line below it that is indented further than the name.
-fn end_of_value(text: &str, pair: &Pair<'_>) -> usize {
-    let line_end = pair.start + pair.value.len();
-    let below = &text[line_end..];
-    let lines = line_spans(below).filter(|line| !below[line.start..line.end].trim().is_empty());
-    let last = lines
-        .take_while(|line| indentation(&below[line.start..line.end]) > pair.column)
-        .last();
-    line_end + last.map_or(0, |line| line.end)
-}
-
-fn indentation(line: &str) -> usize {
-    line.len() - line.trim_start().len()
-}
-
-/// The beginning of a value, without its anchor and its quotes.
-fn first_word(value: &str) -> &str {
-    let sample = &value[..floor_boundary(value, SAMPLE_LENGTH)];
-    let behind_anchor = sample.split_once(' ').filter(|_| sample.starts_with('&'));
-    let text = behind_anchor.map_or(sample, |(_, rest)| rest);
-
+fn words_of_value(value: &str) -> impl Iterator<Item = &str> {
     let ends_word = |c: char| c.is_whitespace() || ",:]}".contains(c) || QUOTES.contains(&c);
-    let mut words = text.trim_start_matches(QUOTES).split(ends_word);
-    words.next().unwrap_or("")
+    value.split(ends_word).filter(|word| !word.is_empty())
 }
 
-fn has_secret_name(name: &str, value: &str) -> bool {
-    let word = first_word(value);
-    // Whoever knows the address of a webhook can use it.
-    if word.starts_with("http") && name.to_ascii_lowercase().contains("webhook") {
-        return true;
-    }
+/// `storage` and `Key` for `storageKey2`.
+fn words_of_name(name: &str) -> Vec<&str> {
+    let mut words = Vec::new();
+    for part in name.split(|c: char| !c.is_ascii_alphabetic()) {
+        let bytes = part.as_bytes();
+        let begins_word =
+            |at: &usize| bytes[at - 1].is_ascii_lowercase() && bytes[*at].is_ascii_uppercase();
 
-    // Flink's options can end with the name of a variable: `containerized.master.env.NAME`.
-    let variable = name.rsplit('.').next().unwrap_or(name);
-    let is_secret_word = |word: &str| {
-        let word = word.trim_end_matches(|c: char| c.is_ascii_digit());
-        SECRET_WORDS.contains(&word) || word.ends_with("KEY") || word.starts_with("PASS")
-    };
-    variable.split(['_', '-']).any(is_secret_word) && !says_nothing(value)
+        let mut start = 0;
+        for end in (1..part.len()).filter(begins_word).chain([part.len()]) {
+            words.push(&part[start..end]);
+            start = end;
+        }
+    }
+    words.retain(|word| !word.is_empty());
+    words
+}
+
+fn is_listed(list: &str, word: &str) -> bool {
+    list.split(' ')
+        .any(|known| known.eq_ignore_ascii_case(word))
+}
+
+fn is_secret_name(words: &[&str]) -> bool {
+    match words {
+        [.., kind, last] if is_listed("key keys", last) => !is_listed(HARMLESS_KEYS, kind),
+        // Kubernetes uses `key` in small letters for many harmless things.
+        [.., last] => last.ends_with("KEY") || is_listed(SECRET_WORDS, last),
+        [] => false,
+    }
+}
+
+fn is_harmless_name(name: &str, words: &[&str]) -> bool {
+    let section = name.split_once('.').map(|(section, _)| section);
+    section.is_some_and(|section| is_listed(FLINK_SECTIONS, section))
+        || words
+            .last()
+            .is_none_or(|last| is_listed(HARMLESS_WORDS, last))
 }
 
 /// True for an empty value, a truth value, and a variable without a default.
-fn says_nothing(value: &str) -> bool {
+fn is_switch_or_reference(value: &str) -> bool {
     let text = value.trim_end().trim_matches(QUOTES);
     let is_in_variable = |c: char| c.is_ascii_uppercase() || "$_{}()".contains(c);
     ["", "false", "true"].contains(&text)
         || text.starts_with('$') && text.chars().all(is_in_variable)
 }
 
-fn is_random(name: &str, value: &str) -> bool {
-    let has_harmless_name = || {
-        let lower = name.to_ascii_lowercase();
-        HARMLESS_ENDS.split(' ').any(|end| lower.ends_with(end))
-    };
-    !name.is_empty() && looks_generated(first_word(value)) && !has_harmless_name()
+fn is_secret_address(name_words: &[&str], value: &str) -> bool {
+    let address = value.split(' ').next().unwrap_or(value);
+    let is_webhook = name_words.iter().any(|word| is_listed("webhook", word));
+    let has_oracle_login = address.contains("jdbc:oracle:thin:") && !address.contains(":@");
+
+    has_oracle_login
+        || is_webhook && address.contains("://")
+        || SECRET_ADDRESSES.iter().any(|part| address.contains(part))
 }
 
-#[cfg(test)]
-mod tests {
-    use super::likely_secrets;
-
-    #[test]
-    fn long_lines_do_not_take_long() {
-        for piece in [
-            "a=",
-            "A_KEY=$",
-            "value: ",
-            "\"=",
-            "a:\r",
-            "{value: a, name: KEY}",
-        ] {
-            let text = piece.repeat(300_000);
-            assert!(likely_secrets(&text).len() <= 1, "{piece}");
-        }
+/// In a variable, another word can stand before the secret: `Bearer ...`. Other values can be commands.
+fn is_random(name: &str, value: &str) -> bool {
+    // Flags of the JVM look random: `-XX:G1HeapRegionSize`.
+    if name.starts_with("-X") || first_word(value).starts_with('-') {
+        return false;
     }
+
+    let is_variable = !name.contains(char::is_lowercase);
+    // A key in Base64 can begin with a slash, too, but it has capitals.
+    let is_path = |word: &str| word.starts_with('/') && !word.contains(char::is_uppercase);
+
+    let mut words = words_of_value(value).take(if is_variable { 2 } else { 1 });
+    words.any(|word| looks_generated(word) && !is_path(word))
 }

@@ -7,14 +7,15 @@ mod file;
 mod find;
 mod forms;
 mod generated;
-pub(super) mod likely;
+mod likely;
 pub(super) mod names;
+pub(super) mod pairs;
 
 pub use command::{command_secrets, has_unusual_digits, is_flag_name};
 pub use file::{Masked, spans, values};
 pub(crate) use generated::looks_generated;
-pub use likely::likely_secrets;
 pub use names::{HIDDEN, is_sensitive};
+pub use pairs::likely_secrets;
 
 use super::source::Span;
 use std::borrow::Cow;
@@ -43,23 +44,9 @@ pub fn text(text: &str) -> Cow<'_, str> {
         if is_masked {
             return shown;
         }
-        shown = Cow::Owned(mask_spans(&shown, &secrets));
+        shown = Cow::Owned(find::mask_spans(&shown, &secrets));
     }
     Cow::Borrowed(HIDDEN)
-}
-
-/// Replaces each span by [`HIDDEN`].
-fn mask_spans(text: &str, secrets: &[Span]) -> String {
-    let mut shown = String::with_capacity(text.len());
-    let mut at = 0;
-    for span in secrets {
-        // A span never splits a character, because only ASCII characters begin and end a secret.
-        shown.push_str(text.get(at..span.start).unwrap_or(""));
-        shown.push_str(HIDDEN);
-        at = span.end;
-    }
-    shown.push_str(text.get(at..).unwrap_or(""));
-    shown
 }
 
 /// Masks the secrets in the bytes of a znode. Each byte of a secret becomes a `*`, because

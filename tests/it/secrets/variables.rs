@@ -27,6 +27,7 @@ fn compose_report(lines: &str) -> String {
 fn variables_of_a_service() {
     for lines in [
         " [AZURE_STORAGE_KEY=h7kq2]",
+        " [A=b, 'ADMIN_KEY=two h7kq2']",
         " {OPENAI_KEY: h7kq2}",
         "\n    - AIRFLOW__CORE__FERNET_KEY=two h7kq2",
         "\n    - \"ADMIN_KEY_2=${ADMIN_KEY:-h7kq2}\"",
@@ -35,6 +36,12 @@ fn variables_of_a_service() {
         "\n      GITHUB_PAT: >-\n        h7kq2",
         "\n      STORAGEKEY:\n        h7kq2",
         "\n      slackWebhook: https://hooks.example/h7kq2",
+        "\n      licenseKey: h7kq2",
+        "\n      SLACK: ${URL:-https://hooks.slack.com/services/h7kq2}",
+        "\n      DATABASE: root:h7kq2@tcp(db:3306)/orders",
+        "\n      DATABASE_URL: jdbc:oracle:thin:scott/h7kq2@db:1521/orders",
+        &format!("\n      HEADER: Bearer {RANDOM}"),
+        &format!("\n      WEATHER_APPID: {RANDOM}"),
         &format!("\n      ANYTHING: {RANDOM}"),
         &format!("\n      ANYTHING: &a \"{RANDOM}\" # a note"),
         &format!("\n    - OPTIONS=-Dlicense={RANDOM}"),
@@ -52,7 +59,11 @@ fn harmless_variables_are_shown() {
         "AUTH_ENABLED=false",
         "KEYCLOAK_REALM=orders",
         &format!("CLUSTER_ID={RANDOM}"),
-        &format!("SOURCE=jobs:{RANDOM}"),
+        "KEY_CONVERTER=json",
+        "JVM=-XX:G1HeapRegionSize=16m",
+        "PARTITION_KEY=customer",
+        "JOB=/opt/job-3f9a1c7e5b2d8a4f6c0e.jar",
+        &format!("JOB_IMAGE=jobs:{RANDOM}"),
     ] {
         let report = compose_report(&format!("\n    - {variable}"));
         assert!(report.contains(variable), "{report}");
@@ -81,7 +92,8 @@ fn variables_of_a_pod() {
 #[test]
 fn options_are_masked_but_are_no_findings() {
     let text = format!(
-        "containerized.master.env.STORAGE_KEY: h7kq2\nrest.port: x\nmetrics.reporter.a.license: {RANDOM}\n"
+        "containerized.master.env.STORAGE_KEY: h7kq2\nrest.port: x\nmetrics.reporter.a.login: {RANDOM}\n\
+         pipeline.global-job-parameters: STORAGE_KEY=h7kq2\ncontainerized.master.env.HASH_SALT h7kq2\n"
     );
     for command in [
         &["config", "show"][..],
@@ -102,6 +114,17 @@ fn options_are_masked_but_are_no_findings() {
         &text,
     );
     assert!(plain.contains(RANDOM), "{plain}");
+}
+
+#[test]
+fn a_mask_hides_no_other_flag() {
+    let others = "-XX:G1HeapRegionSize=16m -XX:+UseG1GC -XX:+UseParallelGC";
+    let text = format!("env.java.opts.all: -Dcommit={RANDOM} -DA_KEY='h7kq2' {others}\n");
+    let report = output(&["validate"], "config.yaml", &text);
+
+    let shown = format!("-Dcommit=****** -DA_KEY=****** {others}");
+    assert!(report.contains("[KY015]"), "{report}");
+    assert!(report.contains(&shown), "{report}");
 }
 
 #[test]
