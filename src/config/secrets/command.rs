@@ -6,8 +6,8 @@ use crate::config::source::{Span, line_spans};
 /// How the keys of commands end, in lower case.
 const KEY_ENDS: [&str; 5] = ["args", "arguments", "cmd", "command", "entrypoint"];
 
-/// Flags of Flink whose values are no secrets.
-const KNOWN_FLAGS: &str = "-py -pyclientexec -pyexec -pyfs -pym --class --configDir --fromSavepoint --host --jars \
+/// Flags of Flink and MinIO whose values are no secrets.
+const KNOWN_FLAGS: &str = "-py -pyclientexec -pyexec -pyfs -pym --class --configDir --console-address --fromSavepoint --host --jars \
     --job-classname --job-id --jobmanager --pyFiles --pyModule --python --target --webui-port";
 
 /// The same for flags that a job can also use for something else.

@@ -52,7 +52,8 @@ pub fn spans(source: &Source, entries: &[Span]) -> Vec<Span> {
         let awaits_argument = is_secret_flag(whole);
         secret_block = (can_continue && !is_comment || awaits_argument).then(|| Block {
             indent,
-            is_key_alone: value_start.is_some_and(|at| whole[at..].trim().is_empty()),
+            is_key_alone: value_start.is_some_and(|at| whole[at..].trim().is_empty())
+                && !is_empty_variable(whole),
             awaits_argument,
         });
 
@@ -130,6 +131,11 @@ impl Block {
             || is_argument
             || self.is_key_alone && !is_pair()
     }
+}
+
+/// True for `- TOKEN=`. The next item of the list is another variable.
+fn is_empty_variable(line: &str) -> bool {
+    line.trim_start().starts_with("- ") && line.trim_end().ends_with('=')
 }
 
 /// True for an item of a list that has only the name of a secret: `- --password`.

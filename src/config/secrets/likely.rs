@@ -9,7 +9,7 @@ const SECRET_WORDS: &str = "cred creds dsn licence license passwort pat pin psw 
 
 /// Behind these words, `key` means no secret.
 const HARMLESS_KEYS: &str =
-    "config file label message partition per primary public routing selector topology";
+    "config file label max message num partition per primary public routing selector topology";
 
 /// A random text is no secret if its name ends with one of these words.
 const HARMLESS_WORDS: &str = "address bucket checksum class digest dir endpoint fingerprint host \

@@ -71,6 +71,18 @@ fn harmless_variables_are_shown() {
 }
 
 #[test]
+fn an_empty_secret_does_not_hide_the_next_variable() {
+    let report = compose_report("\n    - TOKEN=\n    - ZONE=north");
+    assert!(report.contains("ZONE=north"), "{report}");
+}
+
+#[test]
+fn the_port_of_minio_is_no_secret() {
+    let report = compose_report(" []\n    entrypoint: minio server --console-address :9001");
+    assert!(report.contains("--console-address :9001"), "{report}");
+}
+
+#[test]
 fn variables_of_a_pod() {
     for variable in [
         "- {name: STORAGE_KEY, value: h7kq2}",
