@@ -220,6 +220,10 @@ fn unused(subject: &Subject<'_>, findings: &mut Findings<'_>, entry: &Entry, rel
 
 /// "delete the option: Flink 2.0 has none that replaces it"
 fn deletion_text(subject: &Subject<'_>, key: &str) -> String {
+    if key == "cluster.evenly-spread-out-slots" {
+        return "delete the option; in place of `true`, write `taskmanager.load-balance.mode: SLOTS`".to_owned();
+    }
+
     match key.split_once(".heap.") {
         Some((process @ ("jobmanager" | "taskmanager"), _)) => format!(
             "delete the option; for another size, set `{process}.memory.process.size`, which includes more than the heap"

@@ -133,6 +133,12 @@ fn other_form_text(subject: &Subject<'_>, form: &OtherForm) -> String {
         OtherForm::Size => {
             "replace `requests` and `limits` by a number in `cpu` and a size in `memory`, as in `resource: {cpu: 0.5, memory: 2g}`".to_owned()
         }
+        OtherForm::OneJob => {
+            "write one job as a map below `spec.job`; each further job needs an object of its own".to_owned()
+        }
+        OtherForm::EphemeralVolume => {
+            "replace it by a volume of the same name in `podTemplate.spec.volumes`, with `ephemeral.volumeClaimTemplate`; Kubernetes deletes such a volume with its pod".to_owned()
+        }
         OtherForm::InCluster => {
             "move it to the FlinkDeployment that `spec.deploymentName` names: a session job has no pods of its own".to_owned()
         }

@@ -27,7 +27,8 @@ rest.address: 0.0.0.0
 ```yaml
 rest.bind-address: 0.0.0.0
 ```
-Remove `rest.address`: each JobManager then publishes its own address.
+Remove `rest.address`: each JobManager then publishes its own address. In `FLINK_PROPERTIES`, write the name of the
+JobManager's service instead, because Flink's images have `rest.address: 0.0.0.0` themselves.
 
 ## Flink versions
 All. The finding is only an info if high availability is off, or if something other than Flink leads clients to the
@@ -55,7 +56,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             "clients connect to this address: on other hosts, that is their own host",
         )
     };
-    findings.value(severity, entry, message).help(
-        "remove `rest.address`, and set `rest.bind-address: 0.0.0.0` to listen on all addresses",
-    );
+    // From Flink 1.15 on, the images have the same address in their own file.
+    let help = if subject.target.is_part && subject.flink_deployment().is_none() {
+        "write the name of the JobManager's service; only `rest.bind-address` needs 0.0.0.0"
+    } else {
+        "remove `rest.address`, and set `rest.bind-address: 0.0.0.0` to listen on all addresses"
+    };
+    findings.value(severity, entry, message).help(help);
 }

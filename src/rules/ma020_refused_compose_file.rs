@@ -57,7 +57,8 @@ Compose files that start Flink:
 The rule knows the usual mistakes; `docker compose config` checks the whole schema. It reports up to ten missing names, or the first double key of up to ten maps.
 `docker compose -f` can merge files, so the rule is silent about
 a missing name in an override file, and if another YAML file in the same directory or the one above defines the name. The rule still
-reports the name if a script or README starts the file alone, with `compose -f FILE up`.
+reports the name if a script or README starts the file alone, with `compose -f FILE up`. A missing name is only an info in a
+file such as `compose.flink.yaml` that has no Git repository, other YAML file or script around it.
 
 ## Why it matters
 Docker Compose checks the whole file first. It prints `service \"jobmanager\" depends on undefined service \"kafka\"` or
@@ -92,7 +93,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
         let (message, mut help) = message_and_help(refusal);
-        if !merged.is_empty() {
+        let severity = severity_of(refusal);
+        if !merged.is_empty() && severity != Severity::Info {
             let names: Vec<&str> = merged
                 .iter()
                 .filter_map(|other| Some(missing_service(other)?.1))
@@ -105,30 +107,36 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             "remove the `#` in the line above, or comment out all lines that belong to it"
                 .clone_into(&mut help);
         }
-        let severity = match refusal {
-            // People can start only some of the containers, use Docker Compose 1, or add a file.
-            // `flink run` brings a PyFlink of its own, and pip can compile some versions.
-            Refusal::SharedPort { .. }
-            | Refusal::MissingServicesKey
-            | Refusal::MissingEnvFile { .. }
-            | Refusal::ScaledName { .. }
-            | Refusal::Image(
-                ImageFault::OtherPyflink
-                | ImageFault::NewSetuptools
-                | ImageFault::UnsupportedPython { .. }
-                | ImageFault::ConflictingPackages { .. }
-                | ImageFault::UnexplainedCopy { .. },
-            ) => Severity::Warning,
-            _ => Severity::Error,
-        };
         let merged_places = merged
             .iter()
             .flat_map(|other| other.other_places.iter().copied().chain([other.place]));
         findings
             .at(severity, fault.place, message)
             .also(fault.other_places.iter().copied(), "the same here")
-            .also(merged_places, "this service does not exist either")
+            .also(merged_places, "this service is missing, too")
             .help(help);
+    }
+}
+
+const fn severity_of(refusal: &Refusal) -> Severity {
+    match refusal {
+        // People can start only some of the containers, use Docker Compose 1, or add a file.
+        // `flink run` brings a PyFlink of its own, and pip can compile some versions.
+        Refusal::SharedPort { .. }
+        | Refusal::MissingServicesKey
+        | Refusal::MissingEnvFile { .. }
+        | Refusal::ScaledName { .. }
+        | Refusal::Image(
+            ImageFault::OtherPyflink
+            | ImageFault::NewSetuptools
+            | ImageFault::UnsupportedPython { .. }
+            | ImageFault::ConflictingPackages { .. }
+            | ImageFault::UnexplainedCopy { .. },
+        ) => Severity::Warning,
+        Refusal::Undefined {
+            may_be_part: true, ..
+        } => Severity::Info,
+        _ => Severity::Error,
     }
 }
 
@@ -242,7 +250,12 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             section,
             name,
             defined,
+            may_be_part: false,
         } => undefined_message_and_help(service, section, name, defined),
+        Refusal::Undefined { service, name, .. } => (
+            format!("{service} uses {name}, which this file does not define: Docker Compose needs another file with it"),
+            "check the file in its project, with fctl validate --recursive DIRECTORY".to_owned(),
+        ),
         Refusal::Image(fault) => image_message_and_help(fault, "Docker Compose"),
     }
 }

@@ -8,7 +8,7 @@ pub(super) static RULE: Rule = Rule {
     id: "MA037",
     name: "failing-neighbour",
     severity: Severity::Warning,
-    summary: "Kafka, ZooKeeper or MinIO's client in a compose file fails on a new machine",
+    summary: "Kafka, ZooKeeper, MySQL or MinIO's client in a compose file fails on a new machine",
     explain: "\
 ## What it checks
 The other services of a compose file that starts Flink:
@@ -17,12 +17,13 @@ The other services of a compose file that starts Flink:
   Version 7.9 is the last one that supports ZooKeeper.
 - The image is `wurstmeister/zookeeper:3.4.6`. Docker has refused its format since version 26.
 - `minio/mc` has the tag `latest`, and runs `mc config host add`. MinIO removed that command in May 2025.
+- `mysql` has the tag `latest`, `lts`, `8`, or 8.4 and later, and gets `--default-authentication-plugin`.
 
 These facts come from public bug reports. fctl asks no registry. The rule leaves out services with `build`, `extends`, `profiles` or
 `pull_policy`, and files that another compose file can override.
 
 ## Why it matters
-The file still works for its author, who has the old images. For the next user, the jobs have no Kafka or no bucket.
+The file still works for its author, who has the old images. For the next user, the jobs have no Kafka, database or bucket.
 
 ## Example
 ```yaml
@@ -64,6 +65,10 @@ const fn message_and_help(fault: NeighbourFault) -> (&'static str, &'static str)
         NeighbourFault::RemovedMinioCommand => (
             "the newest `mc` has no command `config host add`: this service cannot prepare MinIO for the jobs",
             "replace `mc config host add` by `mc alias set`, with the same arguments",
+        ),
+        NeighbourFault::RemovedMysqlOption => (
+            "MySQL 8.4 has removed `--default-authentication-plugin`: with a newly pulled image, the database exits",
+            "use the image `mysql:8.0`",
         ),
     }
 }

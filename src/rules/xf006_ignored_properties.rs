@@ -230,7 +230,7 @@ fn interval_message(client: &str) -> VariableMessage {
             "a job gets this option from its client, and {client} lacks it: its jobs take no checkpoints, unless they turn them on themselves"
         ),
         help: format!(
-            "give {client} this option, too: in FLINK_PROPERTIES, or with `-D` behind `flink run`"
+            "give {client} this option, too: in FLINK_PROPERTIES if it has no `entrypoint`, otherwise with `-D` in its command"
         ),
     }
 }

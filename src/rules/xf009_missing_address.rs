@@ -3,7 +3,7 @@
 use super::{Check, Findings, Rule, Subject, workloads};
 use crate::config::manifest::{
     AddressMistake, ConfigSource, FaultKind, FlinkProcess, ImageMaker, JobClient, PodFault,
-    WorkloadFault, host_of_url,
+    WorkloadFault, has_underscore, mistake_in_address,
 };
 use crate::flink::target::FileRole;
 use crate::report::Severity;
@@ -36,7 +36,7 @@ On Kubernetes, the JobManager must have exactly the name and the port with which
 `orders` and `orders.shop.svc` are different addresses. For an image that the project builds `FROM flink`, the findings about
 pods are warnings. If the JobManager has high availability, its TaskManagers need it, too.
 
-In any configuration, the address cannot contain a scheme or a port. That is a warning if fctl sees no container for it.
+In any configuration, the address cannot contain a scheme, a port or an underscore. That is a warning if fctl sees no container for it.
 A TaskManager cannot have `localhost` in `JOB_MANAGER_RPC_ADDRESS`.
 
 A ConfigMap that a TaskManager mounts must have the address itself: the start script cannot write into it.
@@ -87,7 +87,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_option(subject, findings);
 }
 
-/// Reports a scheme or a port in `jobmanager.rpc.address`.
+/// Reports a scheme, a port or an underscore in `jobmanager.rpc.address`.
 fn check_option(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     // YARN, Flink's own deployment on Kubernetes and the operator replace the address.
     let target = subject.config.get("execution.target");
@@ -98,15 +98,13 @@ fn check_option(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
 
-    if let Some(host) = host_of_url(entry.text().trim()) {
+    if let Some(mistake) = mistake_in_address(entry.text().trim()) {
         let severity = if subject.target.started.processes.is_empty() {
             Severity::Warning
         } else {
             Severity::Error
         };
-        let (message, help) = message_and_help(&AddressMistake::NoHost {
-            host: host.to_owned(),
-        });
+        let (message, help) = message_and_help(&mistake);
         findings.value(severity, entry, message).help(help);
     }
 }
@@ -138,7 +136,14 @@ fn message_and_help(mistake: &AddressMistake) -> (String, String) {
         ),
         AddressMistake::NoHost { host } => (
             "the address of the JobManager must be a host without scheme and port: no TaskManager registers".to_owned(),
-            format!("write `{host}`"),
+            format!("write `{host}`{}", rename_hint(host)),
+        ),
+        AddressMistake::Underscore { host } => (
+            "Flink cannot call a host with an underscore in its name: no TaskManager registers".to_owned(),
+            format!(
+                "rename the JobManager's service or host to {}, and write that name in each address",
+                host.replace('_', "-")
+            ),
         ),
         AddressMistake::Nameless { called } => (
             format!("this JobManager does not know its name, and ignores TaskManagers that call {called}: none of them registers"),
@@ -219,8 +224,28 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         findings
             .at(severity, fault.place, message)
             .key("jobmanager.rpc.address")
-            .help(help)
+            .help(help + rename_hint(proposed_service(&fault.kind)))
             .also(others, "the same here");
+    }
+}
+
+/// The end of a help that proposes the name of a service as the address.
+fn rename_hint(service: &str) -> &'static str {
+    if has_underscore(service) {
+        "; replace `_` by `-` there and in the name of the service, because Flink cannot call a host with `_`"
+    } else {
+        ""
+    }
+}
+
+fn proposed_service(kind: &FaultKind) -> &str {
+    match kind {
+        FaultKind::NoAddress {
+            service: Some(service),
+        }
+        | FaultKind::UnknownService { meant: service, .. }
+        | FaultKind::UnknownHost { service, .. } => service,
+        _ => "",
     }
 }
 

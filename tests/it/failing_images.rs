@@ -39,6 +39,11 @@ fn failing_neighbours_are_one_finding_that_the_help_removes() {
             "config host add",
             "alias set",
         ),
+        (
+            "image: mysql:8, command: --default-authentication-plugin=mysql_native_password",
+            "mysql:8",
+            "mysql:8.0",
+        ),
     ] {
         assert_eq!(count_beside_flink("MA037", service), 1, "{service}");
         assert_eq!(

@@ -378,3 +378,18 @@ fn a_mounted_directory_gets_the_file_of_the_image() {
         "{report}"
     );
 }
+
+#[test]
+fn the_help_says_what_to_write_instead() {
+    let wildcard = with_options("rest.address: 0.0.0.0", "");
+    let help = first_help("MA007", "compose.yaml", &wildcard);
+    assert!(help.starts_with("write the name of the Job"), "{help}");
+
+    let spread = with_options("cluster.evenly-spread-out-slots: true", "");
+    let help = first_help("KY003", "compose.yaml", &spread.replace("1.18.1", "2.0.0"));
+    assert!(help.contains("load-balance.mode: SLOTS"), "{help}");
+
+    let list = with_options("pipeline.serialization-config: a.B", "");
+    let help = first_help("KY004", "compose.yaml", &list.replace("1.18.1", "1.20.1"));
+    assert!(help.contains("a YAML list in config.yaml"), "{help}");
+}

@@ -25,6 +25,7 @@ mod delays;
 mod ha_damage;
 mod ha_files;
 mod hadoop;
+mod host_names;
 mod images;
 mod jars;
 mod job_options;

@@ -28,7 +28,7 @@ public class Wren implements org.apache.flink.api.common.functions.MapFunction<I
 }"#;
 
 /// Writes the configuration and `usrlib/wren.jar`.
-fn prepare(release: &str, home: &Path) {
+pub(crate) fn prepare(release: &str, home: &Path) {
     let port = TcpListener::bind("127.0.0.1:0")
         .and_then(|socket| socket.local_addr())
         .expect("a port")
@@ -76,7 +76,7 @@ fn prepare(release: &str, home: &Path) {
     }
 }
 
-fn process(release: &str, class: &str, home: &Path) -> Command {
+pub(crate) fn process(release: &str, class: &str, home: &Path) -> Command {
     let mut command = Command::new("java");
     command
         .args(["-Xmx256m", "-XX:TieredStopAtLevel=1"])

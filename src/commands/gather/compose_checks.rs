@@ -1,6 +1,7 @@
 //! Checks faults of a compose file that depend on the files around it.
 
 use super::client_version::other_client_version;
+use super::compose_part::{has_default_name, is_defined_elsewhere, mark_lone_part};
 use super::containers::{DescribedContainer, read_text, services_of};
 use super::endless_wait::{endless_loop, failing_health_check};
 use super::env_file::{missing_env_file, published_secret};
@@ -8,7 +9,7 @@ use super::failing_build::{check_builds, other_version};
 use super::file_text::FileText;
 use super::files_around::{
     any_file_around, is_created_by_docker, is_included_from_above, is_never_created, is_script,
-    is_used_alone, is_yaml, may_be_merged,
+    is_used_alone, may_be_merged,
 };
 use super::hidden_defaults::hidden_defaults;
 use super::hidden_jars::lacks_flink_jars;
@@ -150,8 +151,7 @@ fn has_compose_name(path: &str) -> bool {
 /// its services a command.
 fn is_only_compose_file(file: &ConfigFile, path: &Path) -> bool {
     let bounds = &file.bounds;
-    path.file_stem()
-        .is_some_and(|stem| stem == "compose" || stem == "docker-compose")
+    has_default_name(path)
         && root_above(path, bounds).is_some()
         && read_text(path).is_some_and(|text| {
             !contains_any(&text, &["extends", "include:", "/docker-entrypoint.sh"])
@@ -322,6 +322,7 @@ fn resolve_service_fault(file: &ConfigFile, fault: &mut ContainerFault) -> Optio
             let path = directory.clone();
             fault.kind = ImageFault::FileAsContext { path }.into();
         }
+        FaultKind::RefusedFile(Refusal::Undefined { .. }) => mark_lone_part(file, fault),
         FaultKind::UncheckedJobCode { service } => fault.kind = job_directory_fault(file, service)?,
         FaultKind::UncheckedService { service } => {
             fault.kind = other_version(file, service)
@@ -545,22 +546,4 @@ fn has_client_with_strategy(path: &Path, bounds: &Bounds) -> bool {
         .filter(|service| !service.starts_task_manager());
     let mut options = others.flat_map(|service| &service.variables.properties);
     options.any(|(key, _)| key.starts_with("restart-strategy"))
-}
-
-/// True if another file may define a service, volume or network. `docker compose -f A -f B` merges
-/// files, and the name of an override file says that it is merged.
-fn is_defined_elsewhere(path: &Path, name: &str, bounds: &Bounds) -> bool {
-    let file_name = path.file_name().unwrap_or_default().to_string_lossy();
-    let defines_name = |text: &str| {
-        let mut lines = text.lines().map(str::trim);
-        lines.any(|line| {
-            line.trim_start_matches(['"', '\''])
-                .strip_prefix(name)
-                .is_some_and(|rest| rest.trim_start_matches(['"', '\'']).starts_with(':'))
-        })
-    };
-    let is_other_yaml = |other: &Path| other != path && is_yaml(other);
-    file_name.contains("override")
-        || any_file_around(path, bounds, is_other_yaml, defines_name)
-        || is_included_from_above(path, bounds)
 }

@@ -20,6 +20,7 @@ pub(crate) mod cluster;
 mod cluster_slots;
 mod compose_checks;
 mod compose_environment;
+mod compose_part;
 mod configuration;
 mod containers;
 mod context;

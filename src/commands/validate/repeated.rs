@@ -15,7 +15,7 @@ fn can_be_merged(rule_id: &str) -> bool {
     let is_about_line = ["CF", "CP", "KY", "RS"]
         .iter()
         .any(|front| rule_id.starts_with(front));
-    is_about_line && !is_about_object || ["XF003", "XF006"].contains(&rule_id)
+    is_about_line && !is_about_object || ["XF003", "XF006", "XF009"].contains(&rule_id)
 }
 
 /// The findings of one configuration in a file.

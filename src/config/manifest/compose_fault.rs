@@ -16,6 +16,8 @@ pub enum Refusal {
         name: String,
         /// The names in the section, without the networks that the service already uses.
         defined: Vec<String>,
+        /// True if the file seems to be merged with others that fctl does not see.
+        may_be_part: bool,
     },
     /// The schema does not have this key. `parent` is a text such as `the service jobmanager`.
     UnknownKey {

@@ -138,6 +138,7 @@ fn undefined_names(root: Part<'_>, services: Part<'_>) -> Vec<(Refusal, Span)> {
                 .map(resolved)
                 .filter(|name| !joined.contains(name))
                 .collect(),
+            may_be_part: false,
         };
         Some((refusal, missing.part.span()))
     });

@@ -10,6 +10,8 @@ pub(super) struct PartContext<'a> {
     pub(super) object: Option<usize>,
     /// The service or the container. Empty if there is none.
     pub(super) container: &'a str,
+    /// The nearest map around it that has `env`.
+    pub(super) env_owner: Option<Part<'a>>,
     /// `flinkVersion` in the nearest map around it.
     pub(super) flink_version: Option<Part<'a>>,
     /// `resource.memory` of `jobManager` and `taskManager` in the nearest map around it.

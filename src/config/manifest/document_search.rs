@@ -16,6 +16,7 @@ use super::object::Object;
 use super::option_map::{has_option_keys, read_json_patch, read_map};
 use super::option_text::guessed_form;
 use super::place::literal_body;
+use super::pod_references::with_placeholders;
 use super::skipped_build::skipped_builds;
 use super::split_command::faults_of_commands;
 use super::template::contains_any;
@@ -210,6 +211,7 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
             *memory = part.at(&[process, "resource", "memory"]).or(*memory);
         }
         self.read_variable(part, context);
+        context.env_owner = part.get("env").map(|_| part).or(context.env_owner);
         Some(context)
     }
 
@@ -278,6 +280,10 @@ impl<'a, 'm> DocumentSearch<'a, 'm> {
         let Some(text) = value.text() else { return };
 
         if name == PROPERTIES {
+            let marked = context
+                .env_owner
+                .and_then(|owner| with_placeholders(value, owner));
+            let text = marked.as_deref().unwrap_or(text);
             self.found
                 .add_text(name, value, text, Form::Appended, context);
         } else if is_sensitive(name) {

@@ -20,6 +20,11 @@ pub(super) fn failing_neighbour(service: Part<'_>) -> Option<ContainerFault> {
         ("minio/mc" | "quay.io/minio/mc", "latest") if needs_config_command(service) => {
             NeighbourFault::RemovedMinioCommand
         }
+        ("mysql", tag)
+            if is_new_mysql(tag) && has_in_command(service, "--default-authentication-plugin") =>
+        {
+            NeighbourFault::RemovedMysqlOption
+        }
         _ => return None,
     };
     Some(ContainerFault::new(
@@ -40,18 +45,27 @@ fn needs_zookeeper(service: Part<'_>) -> bool {
             .all(|key| service.get(key).is_none())
 }
 
+/// True for MySQL 8.4 and later.
+fn is_new_mysql(tag: &str) -> bool {
+    let version = tag.split('-').next().unwrap_or(tag);
+    ["8", "9", "latest", "lts"].contains(&version)
+        || version.starts_with("8.4")
+        || version.starts_with("9.")
+}
+
 fn needs_config_command(service: Part<'_>) -> bool {
+    has_in_command(service, "mc config host add") && !has_in_command(service, "alias set")
+}
+
+/// True if the entry point or the command has a text outside of comments.
+fn has_in_command(service: Part<'_>, text: &str) -> bool {
     let parts = ["entrypoint", "command"]
         .into_iter()
         .filter_map(|key| service.get(key));
     let texts = parts
         .flat_map(|part| part.items().chain([part]))
         .filter_map(Part::text);
-    let lines: Vec<&str> = texts
-        .flat_map(str::lines)
-        .filter(|line| !line.trim_start().starts_with('#'))
-        .collect();
 
-    lines.iter().any(|line| line.contains("mc config host add"))
-        && !lines.iter().any(|line| line.contains("alias set"))
+    let mut lines = texts.flat_map(str::lines);
+    lines.any(|line| line.contains(text) && !line.trim_start().starts_with('#'))
 }

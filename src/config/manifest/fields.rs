@@ -301,7 +301,12 @@ fn key_role(
 fn other_form(root: &'static [Field], prefix: &str, name: &str) -> Option<OtherForm> {
     let is_session_job = other_place(root, "deploymentName") != Correction::Delete;
     let form = OtherForm::of(prefix, name);
-    if !is_session_job || matches!(form, Some(OtherForm::Option(_) | OtherForm::Savepoint)) {
+    if !is_session_job
+        || matches!(
+            form,
+            Some(OtherForm::Option(_) | OtherForm::Savepoint | OtherForm::OneJob)
+        )
+    {
         return form;
     }
 

@@ -102,4 +102,6 @@ pub enum NeighbourFault {
     OldImageFormat,
     /// MinIO's newest client gets `config host add`: see issue 5206 of minio/mc.
     RemovedMinioCommand,
+    /// MySQL 8.4 has removed `--default-authentication-plugin`.
+    RemovedMysqlOption,
 }

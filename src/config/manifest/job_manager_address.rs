@@ -6,7 +6,7 @@
 use super::configured_container::ConfiguredContainer;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::FlinkContainer;
-use super::leader_options::{ADDRESS, ADDRESS_VARIABLE, host_of_url, turns_on_ha};
+use super::leader_options::{ADDRESS, ADDRESS_VARIABLE, has_underscore, host_of_url, turns_on_ha};
 use super::placed_text::PlacedText;
 use super::process::FlinkProcess;
 use super::workload_fault::AddressMistake;
@@ -113,9 +113,18 @@ pub(super) fn mistake_in_variable(address: &str, process: &FlinkProcess) -> Opti
     if is_loopback && !process.is_job_manager() && process.has_own_localhost {
         return Some(AddressMistake::CallsItself);
     }
-    Some(AddressMistake::NoHost {
-        host: host?.to_owned(),
-    })
+    mistake_in_address(address)
+}
+
+/// Checks the form of the JobManager's address.
+pub fn mistake_in_address(address: &str) -> Option<AddressMistake> {
+    if let Some(host) = host_of_url(address) {
+        let host = host.to_owned();
+        return Some(AddressMistake::NoHost { host });
+    }
+
+    let host = address.to_owned();
+    has_underscore(address).then_some(AddressMistake::Underscore { host })
 }
 
 /// The address of the JobManager that a service sets, and its place. `None` if it has a variable in it.

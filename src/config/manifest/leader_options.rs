@@ -18,7 +18,7 @@ pub fn turns_on_ha(value_of: impl Fn(&str) -> Option<String>) -> bool {
 
 /// `orders` for `orders:6123` and `http://orders`. `None` for a host alone, and for an IPv6
 /// address.
-pub fn host_of_url(address: &str) -> Option<&str> {
+pub(super) fn host_of_url(address: &str) -> Option<&str> {
     let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
     let (host, port) = rest.split_once(':').unwrap_or((rest, "0"));
     let is_name = !host.is_empty()
@@ -26,4 +26,14 @@ pub fn host_of_url(address: &str) -> Option<&str> {
             .chars()
             .all(|c| c.is_ascii_alphanumeric() || "-._".contains(c));
     (host != address && is_name && port.parse::<u16>().is_ok()).then_some(host)
+}
+
+/// True for `flink_jobmanager`, which Flink's RPC library does not accept as a host. False for a
+/// placeholder such as `JM_HOST` or `__host__`.
+pub fn has_underscore(host: &str) -> bool {
+    let is_in_name = |c: char| c.is_ascii_alphanumeric() || "-._".contains(c);
+    host.contains('_')
+        && host.contains(char::is_lowercase)
+        && host.trim_matches('_') == host
+        && host.chars().all(is_in_name)
 }

@@ -32,6 +32,10 @@ pub enum OtherForm {
     InCluster,
     /// Directly into `resource`, which has no `requests` and `limits`.
     Size,
+    /// Into `spec.job`, because a FlinkDeployment has no list of jobs.
+    OneJob,
+    /// Into a volume of the pod, because the operator creates no StatefulSet.
+    EphemeralVolume,
 }
 
 impl OtherForm {
@@ -41,8 +45,11 @@ impl OtherForm {
             return None;
         }
 
-        if prefix.ends_with(".resource.") && ["limits", "requests"].contains(&name) {
-            return Some(Self::Size);
+        match name {
+            "limits" | "requests" if prefix.ends_with(".resource.") => return Some(Self::Size),
+            "jobs" if prefix == "spec." => return Some(Self::OneJob),
+            "volumeClaimTemplates" => return Some(Self::EphemeralVolume),
+            _ => {}
         }
 
         let letters = name.to_ascii_lowercase().replace(['-', '_', '.'], "");

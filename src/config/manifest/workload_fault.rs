@@ -107,6 +107,10 @@ pub enum AddressMistake {
     NoHost {
         host: String,
     },
+    /// The name of the host has an underscore.
+    Underscore {
+        host: String,
+    },
     /// Only the JobManager has high availability.
     OnlyOwnHa,
     /// The JobManager has no address.
@@ -153,7 +157,9 @@ impl WorkloadFault {
                 ..
             } => matches!(
                 mistake,
-                AddressMistake::NoHost { .. } | AddressMistake::OtherHost { .. }
+                AddressMistake::NoHost { .. }
+                    | AddressMistake::Underscore { .. }
+                    | AddressMistake::OtherHost { .. }
             ),
             Self::InvalidImage { .. } => true,
             _ => false,

@@ -1,0 +1,57 @@
+//! Names of hosts that Flink cannot call (XF009). The oracle test of the same name proves them.
+
+use crate::plain_pods::findings;
+use crate::setup_faults::assert_finding;
+
+const UNDERSCORE: &str = "error XF009: Flink cannot call a host with an underscore in its name";
+
+/// A cluster whose JobManager is the service `flink_boss`. Both services get the variable.
+fn cluster(variable: &str) -> String {
+    let fields = format!("image: 'flink:1.20.1', environment: {{{variable}}}");
+    format!(
+        "services:\n  flink_boss: {{command: jobmanager, {fields}}}\n  worker: {{command: taskmanager, {fields}}}\n"
+    )
+}
+
+#[test]
+fn an_underscore_in_a_compose_file() {
+    for variable in [
+        "JOB_MANAGER_RPC_ADDRESS: flink_boss",
+        "FLINK_PROPERTIES: 'jobmanager.rpc.address: flink_boss'",
+    ] {
+        let text = cluster(variable);
+        let found = findings(&[("compose.yaml", &text)]);
+        assert_eq!(found.matches("XF009").count(), 1, "{found}");
+        assert!(found.contains(UNDERSCORE), "{found}");
+        assert!(found.contains("host to flink-boss,"), "{found}");
+
+        let renamed = text.replace("flink_boss", "flink-boss");
+        assert_finding("XF009", &[("compose.yaml", &renamed)], "");
+    }
+}
+
+#[test]
+fn an_underscore_in_a_plain_file() {
+    for (address, expected) in [
+        ("flink_boss", "warning XF009: Flink cannot call"),
+        ("flink_boss\nexecution.target: yarn-session", ""),
+        ("JM_HOST", ""),
+        ("__host__", ""),
+        ("${jm_host}", ""),
+    ] {
+        let text = format!("jobmanager.rpc.address: {address}\n");
+        assert_finding("XF009", &[("flink-conf.yaml", &text)], expected);
+    }
+}
+
+#[test]
+fn the_help_proposes_no_name_with_an_underscore() {
+    for variable in [
+        "TZ: UTC",
+        "JOB_MANAGER_RPC_ADDRESS: jobmanager",
+        "JOB_MANAGER_RPC_ADDRESS: 'flink_boss:6123'",
+    ] {
+        let files = [("compose.yaml", &*cluster(variable))];
+        assert_finding("XF009", &files, "replace `_` by `-`");
+    }
+}

@@ -1,0 +1,67 @@
+//! Files that fctl sees without the rest of their project.
+
+use crate::given_files::repository;
+use crate::setup_faults::{assert_finding, cluster};
+use crate::support::fctl;
+
+#[test]
+fn a_part_of_a_project_can_use_the_names_of_other_files() {
+    let text = cluster("depends_on: [kafka]");
+    let included = format!("# ../compose.yaml includes this file.\n{text}");
+    let alone = format!("# compose.yaml starts Flink.\n{text}");
+    let page = ("README.md", "Flink");
+
+    for (files, expected) in [
+        (&[("compose.flink.yaml", text.as_str())][..], "info"),
+        (&[("compose.yaml", &included)], "info"),
+        (&[("compose.yaml", &alone)], "error"),
+        (&[("compose.flink.yaml", &text), page], "error"),
+        (&[("flink.yaml", &text), (".git/HEAD", "")], "error"),
+    ] {
+        let directory = repository(files);
+        let run = fctl(["validate", files[0].0]).dir(directory.path()).run();
+        let finding = format!("{expected} [MA020]");
+        assert!(run.stdout.contains(&finding), "{files:?}\n{}", run.stdout);
+    }
+}
+
+#[test]
+fn kubernetes_replaces_the_variables_that_it_knows() {
+    const OPTIONS: &str =
+        "{name: FLINK_PROPERTIES, value: 'jobmanager.memory.process.size: $(MEMORY)'}";
+    const MEMORY: &str = "{name: MEMORY, value: 2g}";
+    const INVALID: &str = "`$(MEMORY)` is not a valid value";
+
+    for (fields, expected) in [
+        (format!("env: [{MEMORY}, {OPTIONS}]"), ""),
+        (
+            format!("env: [{OPTIONS}], envFrom: [{{configMapRef: {{name: a}}}}]"),
+            "",
+        ),
+        (format!("env: [{OPTIONS}, {MEMORY}]"), INVALID),
+        (format!("env: [{OPTIONS}]"), INVALID),
+    ] {
+        let text = format!(
+            "apiVersion: v1\nkind: Pod\nmetadata: {{name: boss}}\nspec:\n  containers:\n  \
+             - {{name: flink, image: 'flink:1.20.1', args: [jobmanager], {fields} }}\n"
+        );
+        assert_finding("KY004", &[("pod.yaml", &text)], expected);
+    }
+}
+
+#[test]
+fn the_help_names_what_replaces_an_invented_field() {
+    for (field, expected) in [
+        ("jobs: [{jarURI: a}]", "below `spec.job`"),
+        (
+            "taskManager: {volumeClaimTemplates: [{metadata: {name: state}}]}",
+            "with `ephemeral.volumeClaimTemplate`",
+        ),
+    ] {
+        let text = format!(
+            "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nmetadata: {{name: wren}}\n\
+             spec:\n  image: flink:1.20.1\n  flinkVersion: v1_20\n  {field}\n"
+        );
+        assert_finding("KY012", &[("wren.yaml", &text)], expected);
+    }
+}
