@@ -8,8 +8,8 @@ use crate::config::source::floor_boundary;
 const SECRET_WORDS: &str = "cred creds dsn licence license passwort pat pin psw salt sas";
 
 /// Behind these words, `key` means no secret.
-const HARMLESS_KEYS: &str =
-    "config file label max message num partition per primary public routing selector topology";
+const HARMLESS_KEYS: &str = "bucket config entropy file grouping label max message num partition per precombine primary \
+    public routing selector sharding topology";
 
 /// A random text is no secret if its name ends with one of these words.
 const HARMLESS_WORDS: &str = "address bucket checksum class digest dir endpoint fingerprint host \
@@ -20,7 +20,7 @@ const FLINK_SECTIONS: &str =
     "execution high-availability jobmanager kubernetes pipeline security state taskmanager yarn";
 
 /// Parts of addresses that contain a secret: webhooks, and logins for MySQL.
-const SECRET_ADDRESSES: [&str; 3] = ["://hooks.", "/webhook", "@tcp("];
+const SECRET_ADDRESSES: [&str; 2] = ["://hooks.", "@tcp("];
 
 /// Only this many bytes of a value are read, which keeps the search linear.
 const SAMPLE_LENGTH: usize = 128;
@@ -32,9 +32,15 @@ pub(super) fn is_likely_secret(name: &str, value: &str) -> bool {
     let sample = sample(value);
     let words = words_of_name(name);
 
-    is_secret_name(&words) && !is_switch_or_reference(sample)
-        || is_secret_address(&words, sample)
-        || is_random(name, sample) && !is_harmless_name(name, &words)
+    if is_secret_name(&words) && !is_switch_or_reference(sample) {
+        return true;
+    }
+
+    // Each flag is checked under its own name. Those of the JVM look random: `-XX:G1HeapRegionSize`.
+    let has_flags = name.starts_with("-X") || first_word(sample).starts_with('-');
+    !has_flags
+        && (is_secret_address(&words, sample)
+            || is_random(name, sample) && !is_harmless_name(name, &words))
 }
 
 /// The first word of a value, without its quotes.
@@ -98,27 +104,36 @@ fn is_harmless_name(name: &str, words: &[&str]) -> bool {
 fn is_switch_or_reference(value: &str) -> bool {
     let text = value.trim_end().trim_matches(QUOTES);
     let is_in_variable = |c: char| c.is_ascii_uppercase() || "$_{}()".contains(c);
-    ["", "false", "true"].contains(&text)
+    text.is_empty()
+        || is_listed("false no true yes", text)
         || text.starts_with('$') && text.chars().all(is_in_variable)
+        || is_name_in_braces(text)
+}
+
+/// True for `${s3_key}`.
+fn is_name_in_braces(text: &str) -> bool {
+    let name = text
+        .strip_prefix("${")
+        .and_then(|rest| rest.strip_suffix('}'));
+    name.is_some_and(|name| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_'))
 }
 
 fn is_secret_address(name_words: &[&str], value: &str) -> bool {
     let address = value.split(' ').next().unwrap_or(value);
     let is_webhook = name_words.iter().any(|word| is_listed("webhook", word));
     let has_oracle_login = address.contains("jdbc:oracle:thin:") && !address.contains(":@");
+    let path = ["http://", "https://"]
+        .iter()
+        .find_map(|scheme| Some(address.split_once(scheme)?.1));
 
     has_oracle_login
+        || path.is_some_and(|path| path.contains("/webhook"))
         || is_webhook && address.contains("://")
         || SECRET_ADDRESSES.iter().any(|part| address.contains(part))
 }
 
 /// In a variable, another word can stand before the secret: `Bearer ...`. Other values can be commands.
 fn is_random(name: &str, value: &str) -> bool {
-    // Flags of the JVM look random: `-XX:G1HeapRegionSize`.
-    if name.starts_with("-X") || first_word(value).starts_with('-') {
-        return false;
-    }
-
     let is_variable = !name.contains(char::is_lowercase);
     // A key in Base64 can begin with a slash, too, but it has capitals.
     let is_path = |word: &str| word.starts_with('/') && !word.contains(char::is_uppercase);

@@ -22,9 +22,20 @@ pub fn likely_secrets(text: &str) -> Vec<Span> {
             "value" => Some(variable.add_value(pair)),
             _ => Some(pair),
         };
-        places.extend(named_pair.and_then(|pair| pair.secret_place(text)));
+        let place = named_pair.and_then(|pair| pair.secret_place(text));
+        places.extend(place.into_iter().flat_map(|place| lines_of(text, place)));
     }
     places
+}
+
+/// Splits a place into its lines, so that a finding inside of it keeps its line number.
+fn lines_of(text: &str, place: Span) -> impl Iterator<Item = Span> {
+    let secret = &text[place.start..place.end];
+    let lines = line_spans(secret).map(move |line| {
+        let start = line.start + indentation(&secret[line.start..line.end]);
+        Span::new(place.start + start, place.start + line.end)
+    });
+    lines.filter(|line| !line.is_empty())
 }
 
 /// The value of an option, with a mask for the whole or for each part that can be a secret.
@@ -80,8 +91,12 @@ fn pairs_of_line(text: &str, line: Span) -> impl Iterator<Item = Pair<'_>> {
     let whole = text[line.start..line.end].trim_end();
     let is_in_name = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
 
-    // The colon of `image:tag` separates no value. If a line has no sign, a blank can stand for it.
-    let is_in_word = |at: usize| whole[at + 1..].starts_with(char::is_alphanumeric);
+    // The colons of `image:tag` and of `- volume:/path` separate no value. If a line has no sign, a
+    // blank can stand for it.
+    let is_item = whole.trim_start().starts_with("- ");
+    let is_in_word = move |at: usize| {
+        whole[at + 1..].starts_with(|c: char| c.is_alphanumeric() || is_item && c == '/')
+    };
     let signs = whole.match_indices([':', '=']);
     let signs = signs.filter(move |(at, sign)| {
         *sign == "=" || !is_in_word(*at) || whole[..*at].ends_with(char::is_uppercase)
@@ -106,7 +121,12 @@ fn pairs_of_line(text: &str, line: Span) -> impl Iterator<Item = Pair<'_>> {
 
 impl Pair<'_> {
     fn secret_place(&self, text: &str) -> Option<Span> {
-        let value = self.value_below(text).unwrap_or(self.value);
+        // An empty flag, as in `-Dapp.key= -Xmx1g`.
+        if self.name.starts_with('-') && !self.is_one_word && self.value.starts_with('-') {
+            return None;
+        }
+
+        let value = self.value_below(text).map_or(self.value, without_own_value);
         is_likely_secret(self.name, value).then(|| Span::new(self.start, self.end(text)))
     }
 
@@ -150,6 +170,13 @@ impl Pair<'_> {
             .last();
         line_end + last.map_or(0, |(_, end)| end)
     }
+}
+
+/// Only the key of a line that sets an option: its value is checked under that key.
+fn without_own_value(line: &str) -> &str {
+    let key = line.split_once(':').map(|(key, _)| key);
+    key.filter(|key| key.contains('.') && !key.contains(['/', ' ']))
+        .unwrap_or(line)
 }
 
 fn indentation(line: &str) -> usize {

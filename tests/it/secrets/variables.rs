@@ -36,6 +36,10 @@ fn variables_of_a_service() {
         "\n      GITHUB_PAT: >-\n        h7kq2",
         "\n      STORAGEKEY:\n        h7kq2",
         "\n      slackWebhook: https://hooks.example/h7kq2",
+        "\n      CHAT: https://chat.example/api/webhooks/h7kq2",
+        "\n      OPTIONS: -Dchat=https://hooks.example/h7kq2 -Xmx1g",
+        "\n      STORAGE_KEY: ${A:?}h7kq2${B}",
+        "\n      STORAGE_KEY: |\n        a.b: h7kq2",
         "\n      licenseKey: h7kq2",
         "\n      SLACK: ${URL:-https://hooks.slack.com/services/h7kq2}",
         "\n      DATABASE: root:h7kq2@tcp(db:3306)/orders",
@@ -56,6 +60,10 @@ fn harmless_variables_are_shown() {
     for variable in [
         "KAFKA_SERVERS=kafka:9092",
         "STORAGE_KEY=${STORAGE_KEY}",
+        "STORAGE_KEY=${s3_key}",
+        "ACCEPT_LICENSE=Yes",
+        "DIRECTORY=s3://jobs/webhook/state",
+        "server.key:/certs/server.key",
         "AUTH_ENABLED=false",
         "KEYCLOAK_REALM=orders",
         &format!("CLUSTER_ID={RANDOM}"),
@@ -137,6 +145,45 @@ fn a_mask_hides_no_other_flag() {
     let shown = format!("-Dcommit=****** -DA_KEY=****** {others}");
     assert!(report.contains("[KY015]"), "{report}");
     assert!(report.contains(&shown), "{report}");
+}
+
+#[test]
+fn a_mask_hides_no_wrong_flag() {
+    for flag in [
+        "-Dlog.file=/var/log/webhook.log",
+        "-Dchat=https://hooks.example/h7kq2",
+        "-Dapp.key=",
+    ] {
+        let text = format!("env.java.opts.all: {flag} -Xmx4gb\n");
+        let report = output(&["validate"], "config.yaml", &text);
+        assert!(report.contains("[KY015]"), "{report}");
+        assert!(!report.contains("h7kq2"), "{report}");
+    }
+}
+
+#[test]
+fn the_first_option_does_not_hide_the_others() {
+    let report = compose_report(&format!(
+        "\n      FLINK_PROPERTIES: |\n        high-availability.cluster-id: {RANDOM}\n        rest.port: x"
+    ));
+    assert!(report.contains("rest.port: x"), "{report}");
+}
+
+#[test]
+fn masked_lines_keep_their_numbers() {
+    let text = "storage.key: h7kq2\n  rest.port: x\n";
+    let report = output(&["validate"], "config.yaml", text);
+    assert!(report.contains("1 │ storage.key: ******"), "{report}");
+}
+
+#[test]
+fn options_of_flink_that_end_in_key() {
+    let text = "s3.entropy.key: _entropy_\nmetrics.reporter.prom.groupingKey: team=shop\n";
+    let report = output(&["config", "show"], "flink-conf.yaml", text);
+    assert!(
+        report.contains("_entropy_") && report.contains("team=shop"),
+        "{report}"
+    );
 }
 
 #[test]
