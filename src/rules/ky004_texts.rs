@@ -84,7 +84,9 @@ pub(super) fn own_example(key: &str) -> Option<&'static str> {
         TARGET => {
             "delete the line, or write `remote`, which is the default, for a standalone cluster"
         }
-        SERIALIZATION => "delete the line, or write a YAML list in config.yaml",
+        SERIALIZATION => {
+            "delete the line, or move all options to config.yaml and write a YAML list there"
+        }
         _ if TEXT_DURATIONS.contains(&key) => {
             "write a number and a unit, for example `10 s` or `1 min`"
         }

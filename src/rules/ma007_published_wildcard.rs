@@ -57,8 +57,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         )
     };
     // From Flink 1.15 on, the images have the same address in their own file.
-    let help = if subject.target.is_part && subject.flink_deployment().is_none() {
-        "write the name of the JobManager's service; only `rest.bind-address` needs 0.0.0.0"
+    let is_for_image = subject.target.is_part
+        && subject.flink_deployment().is_none()
+        && !subject.target.started.processes.is_empty();
+    let help = if is_for_image {
+        "write the name of the JobManager's service, and give each JobManager its own; only `rest.bind-address` needs 0.0.0.0"
     } else {
         "remove `rest.address`, and set `rest.bind-address: 0.0.0.0` to listen on all addresses"
     };

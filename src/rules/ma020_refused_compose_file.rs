@@ -58,7 +58,8 @@ The rule knows the usual mistakes; `docker compose config` checks the whole sche
 `docker compose -f` can merge files, so the rule is silent about
 a missing name in an override file, and if another YAML file in the same directory or the one above defines the name. The rule still
 reports the name if a script or README starts the file alone, with `compose -f FILE up`. A missing name is only an info in a
-file such as `compose.flink.yaml` that has no Git repository, other YAML file or script around it.
+file that seems to be copied out of its project: it has no Git repository, other YAML file or script around it, and it has a name
+such as `compose.flink.yaml`, or its first comment names another compose file. A typo stays an error.
 
 ## Why it matters
 Docker Compose checks the whole file first. It prints `service \"jobmanager\" depends on undefined service \"kafka\"` or
@@ -93,8 +94,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
         let (message, mut help) = message_and_help(refusal);
-        let severity = severity_of(refusal);
-        if !merged.is_empty() && severity != Severity::Info {
+        if !merged.is_empty() {
             let names: Vec<&str> = merged
                 .iter()
                 .filter_map(|other| Some(missing_service(other)?.1))
@@ -111,7 +111,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .iter()
             .flat_map(|other| other.other_places.iter().copied().chain([other.place]));
         findings
-            .at(severity, fault.place, message)
+            .at(severity_of(refusal), fault.place, message)
             .also(fault.other_places.iter().copied(), "the same here")
             .also(merged_places, "this service is missing, too")
             .help(help);
@@ -250,12 +250,8 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             section,
             name,
             defined,
-            may_be_part: false,
-        } => undefined_message_and_help(service, section, name, defined),
-        Refusal::Undefined { service, name, .. } => (
-            format!("{service} uses {name}, which this file does not define: Docker Compose needs another file with it"),
-            "check the file in its project, with fctl validate --recursive DIRECTORY".to_owned(),
-        ),
+            may_be_part,
+        } => undefined_message_and_help(service, section, name, defined, *may_be_part),
         Refusal::Image(fault) => image_message_and_help(fault, "Docker Compose"),
     }
 }
@@ -297,11 +293,19 @@ fn undefined_message_and_help(
     section: &str,
     name: &str,
     defined: &[String],
+    may_be_part: bool,
 ) -> (String, String) {
     let kind = section.trim_end_matches('s');
-    let message = format!(
-        "{service} uses the {kind} {name}, which does not exist: Docker Compose refuses the file"
-    );
+    let (problem, condition) = if may_be_part {
+        (
+            "this file does not define: Docker Compose refuses the file if it is used alone",
+            "unless another compose file defines it, ",
+        )
+    } else {
+        ("does not exist: Docker Compose refuses the file", "")
+    };
+    let message = format!("{service} uses the {kind} {name}, which {problem}");
+
     let help = if section == "services" {
         format!("add the service {name}, or remove its name here; delete a list that is then empty")
     } else if section == "volumes" && name.contains('/') {
@@ -315,7 +319,7 @@ fn undefined_message_and_help(
         ),
         None => help,
     };
-    (message, help)
+    (message, format!("{condition}{help}"))
 }
 
 /// The defined name that a service probably means.

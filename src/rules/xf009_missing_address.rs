@@ -36,7 +36,8 @@ On Kubernetes, the JobManager must have exactly the name and the port with which
 `orders` and `orders.shop.svc` are different addresses. For an image that the project builds `FROM flink`, the findings about
 pods are warnings. If the JobManager has high availability, its TaskManagers need it, too.
 
-In any configuration, the address cannot contain a scheme, a port or an underscore. That is a warning if fctl sees no container for it.
+In any configuration, the address cannot contain a scheme, a port or an underscore. If fctl sees no container for it,
+that is a warning, and an info for an underscore.
 A TaskManager cannot have `localhost` in `JOB_MANAGER_RPC_ADDRESS`.
 
 A ConfigMap that a TaskManager mounts must have the address itself: the start script cannot write into it.
@@ -98,15 +99,19 @@ fn check_option(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     };
 
-    if let Some(mistake) = mistake_in_address(entry.text().trim()) {
-        let severity = if subject.target.started.processes.is_empty() {
-            Severity::Warning
-        } else {
-            Severity::Error
-        };
-        let (message, help) = message_and_help(&mistake);
-        findings.value(severity, entry, message).help(help);
-    }
+    let Some(mistake) = mistake_in_address(entry.text().trim()) else {
+        return;
+    };
+
+    let severity = match mistake {
+        _ if !subject.target.started.processes.is_empty() => Severity::Error,
+        // A script can replace a word such as `master_host`.
+        AddressMistake::Underscore { .. } if subject.is_standalone() => Severity::Info,
+        AddressMistake::Underscore { .. } => return,
+        _ => Severity::Warning,
+    };
+    let (message, help) = message_and_help(&mistake);
+    findings.value(severity, entry, message).help(help);
 }
 
 fn check_pods(subject: &Subject<'_>, findings: &mut Findings<'_>) {
@@ -141,17 +146,17 @@ fn message_and_help(mistake: &AddressMistake) -> (String, String) {
         AddressMistake::Underscore { host } => (
             "Flink cannot call a host with an underscore in its name: no TaskManager registers".to_owned(),
             format!(
-                "rename the JobManager's service or host to {}, and write that name in each address",
+                "write a name without `_` in each address; if the JobManager's service or host has none, rename it to {}",
                 host.replace('_', "-")
             ),
         ),
         AddressMistake::Nameless { called } => (
             format!("this JobManager does not know its name, and ignores TaskManagers that call {called}: none of them registers"),
-            format!("set JOB_MANAGER_RPC_ADDRESS to {called} here, too"),
+            format!("set JOB_MANAGER_RPC_ADDRESS to {called} here, too{}", rename_hint(called)),
         ),
         AddressMistake::OtherHost { own, called } => (
             format!("the JobManager takes `{own}` for its address: it then ignores the TaskManagers, which call `{called}`"),
-            format!("write `{called}`"),
+            format!("write `{called}`{}", rename_hint(called)),
         ),
         AddressMistake::PodAddress { called } => (
             format!("the JobManager takes the IP address of its pod for its own: it then ignores the TaskManagers, which call `{called}`"),

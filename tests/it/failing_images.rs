@@ -60,6 +60,8 @@ fn neighbours_that_can_work() {
         &format!("{KAFKA}, command: kafka-topics --list"),
         &KAFKA.replace("=zk", "=zk, KAFKA_PROCESS_ROLES=broker"),
         "image: minio/mc:RELEASE.2024-01-05T05-04-32Z, entrypoint: mc config host add a",
+        "image: mysql:8-debian, command: --default-authentication-plugin=a",
+        "image: 'mysql:8-oracle@sha256:0a', command: --default-authentication-plugin=a",
     ] {
         assert_eq!(count_beside_flink("MA037", service), 0, "{service}");
     }

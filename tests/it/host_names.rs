@@ -1,5 +1,6 @@
 //! Names of hosts that Flink cannot call (XF009). The oracle test of the same name proves them.
 
+use crate::field_samples::severities;
 use crate::plain_pods::findings;
 use crate::setup_faults::assert_finding;
 
@@ -23,7 +24,7 @@ fn an_underscore_in_a_compose_file() {
         let found = findings(&[("compose.yaml", &text)]);
         assert_eq!(found.matches("XF009").count(), 1, "{found}");
         assert!(found.contains(UNDERSCORE), "{found}");
-        assert!(found.contains("host to flink-boss,"), "{found}");
+        assert!(found.contains("rename it to flink-boss"), "{found}");
 
         let renamed = text.replace("flink_boss", "flink-boss");
         assert_finding("XF009", &[("compose.yaml", &renamed)], "");
@@ -33,14 +34,16 @@ fn an_underscore_in_a_compose_file() {
 #[test]
 fn an_underscore_in_a_plain_file() {
     for (address, expected) in [
-        ("flink_boss", "warning XF009: Flink cannot call"),
-        ("flink_boss\nexecution.target: yarn-session", ""),
-        ("JM_HOST", ""),
-        ("__host__", ""),
-        ("${jm_host}", ""),
+        ("flink_boss", &["info"][..]),
+        ("flink_boss\nexecution.target: yarn-session", &[]),
+        ("flink_boss\nyarn.application.queue: jobs", &[]),
+        ("JM_HOST", &[]),
+        ("__host__", &[]),
+        ("${jm_host}", &[]),
     ] {
         let text = format!("jobmanager.rpc.address: {address}\n");
-        assert_finding("XF009", &[("flink-conf.yaml", &text)], expected);
+        let found = severities("XF009", &[("flink-conf.yaml", &text)]);
+        assert_eq!(found, expected, "{address}");
     }
 }
 

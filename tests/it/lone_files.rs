@@ -8,13 +8,17 @@ use crate::support::fctl;
 fn a_part_of_a_project_can_use_the_names_of_other_files() {
     let text = cluster("depends_on: [kafka]");
     let included = format!("# ../compose.yaml includes this file.\n{text}");
-    let alone = format!("# compose.yaml starts Flink.\n{text}");
+    let alone = format!("# demo/compose.yaml: Flink with conf/config.yaml\n{text}");
+    let started = format!("# docker compose -f flink.yaml up\n{text}");
+    let typo = cluster("depends_on: [workr]");
     let page = ("README.md", "Flink");
 
     for (files, expected) in [
         (&[("compose.flink.yaml", text.as_str())][..], "info"),
         (&[("compose.yaml", &included)], "info"),
         (&[("compose.yaml", &alone)], "error"),
+        (&[("flink.yaml", &started)], "error"),
+        (&[("flink.yaml", &typo)], "error"),
         (&[("compose.flink.yaml", &text), page], "error"),
         (&[("flink.yaml", &text), (".git/HEAD", "")], "error"),
     ] {
@@ -23,6 +27,13 @@ fn a_part_of_a_project_can_use_the_names_of_other_files() {
         let finding = format!("{expected} [MA020]");
         assert!(run.stdout.contains(&finding), "{files:?}\n{}", run.stdout);
     }
+}
+
+fn pod(fields: &str) -> String {
+    format!(
+        "apiVersion: v1\nkind: Pod\nmetadata: {{name: boss}}\nspec:\n  containers:\n  \
+         - {{name: flink, image: 'flink:1.20.1', args: [jobmanager], {fields} }}\n"
+    )
 }
 
 #[test]
@@ -41,11 +52,26 @@ fn kubernetes_replaces_the_variables_that_it_knows() {
         (format!("env: [{OPTIONS}, {MEMORY}]"), INVALID),
         (format!("env: [{OPTIONS}]"), INVALID),
     ] {
-        let text = format!(
-            "apiVersion: v1\nkind: Pod\nmetadata: {{name: boss}}\nspec:\n  containers:\n  \
-             - {{name: flink, image: 'flink:1.20.1', args: [jobmanager], {fields} }}\n"
-        );
-        assert_finding("KY004", &[("pod.yaml", &text)], expected);
+        assert_finding("KY004", &[("pod.yaml", &pod(&fields))], expected);
+    }
+}
+
+#[test]
+fn a_variable_hides_no_other_mistake() {
+    for (options, rule, expected) in [
+        ("state.checkpoints.dir: /data/$(APP)", "CP005", "error"),
+        ("parallelism.default: $(nproc)", "KY004", "`$(nproc)`"),
+        ("parallelism.default: $$(APP)", "KY004", "`$$(APP)`"),
+        (
+            "rest.address: a parallelism.default: $(APP)",
+            "CF016",
+            "error",
+        ),
+    ] {
+        let text = pod(&format!(
+            "env: [{{name: FLINK_PROPERTIES, value: '{options}'}}], envFrom: [{{configMapRef: {{name: a}}}}]"
+        ));
+        assert_finding(rule, &[("pod.yaml", &text)], expected);
     }
 }
 

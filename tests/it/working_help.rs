@@ -391,5 +391,5 @@ fn the_help_says_what_to_write_instead() {
 
     let list = with_options("pipeline.serialization-config: a.B", "");
     let help = first_help("KY004", "compose.yaml", &list.replace("1.18.1", "1.20.1"));
-    assert!(help.contains("a YAML list in config.yaml"), "{help}");
+    assert!(help.contains("write a YAML list there"), "{help}");
 }

@@ -3,9 +3,10 @@
 use super::containers::read_text;
 use super::files_around::{any_file_around, is_included_from_above, is_script, is_yaml};
 use super::project_files::root_above;
-use crate::config::manifest::{ContainerFault, FaultKind, Refusal, contains_any};
+use crate::config::manifest::{ContainerFault, FaultKind, Refusal, file_name};
 use crate::io::{Bounds, ConfigFile};
 use std::path::Path;
+use strsim::osa_distance;
 
 /// True for the name that `docker compose up` reads without `-f`.
 pub(super) fn has_default_name(path: &Path) -> bool {
@@ -15,14 +16,21 @@ pub(super) fn has_default_name(path: &Path) -> bool {
 
 /// Says in the fault about an undefined name whether files that fctl does not see may define it.
 pub(super) fn mark_lone_part(file: &ConfigFile, fault: &mut ContainerFault) {
-    if let FaultKind::RefusedFile(Refusal::Undefined { may_be_part, .. }) = &mut fault.kind
-        && let Some(path) = file
-            .file
-            .as_deref()
-            .and_then(|path| file.bounds.real_path(path))
-    {
-        *may_be_part = is_lone_part(&path, &file.bounds);
-    }
+    let FaultKind::RefusedFile(Refusal::Undefined {
+        name,
+        defined,
+        may_be_part,
+        ..
+    }) = &mut fault.kind
+    else {
+        return;
+    };
+
+    let is_typo = defined.iter().any(|other| osa_distance(other, name) <= 1);
+    let path = file.file.as_deref().filter(|_| !is_typo);
+    *may_be_part = path
+        .and_then(|path| file.bounds.real_path(path))
+        .is_some_and(|path| is_lone_part(&path, &file.bounds));
 }
 
 /// True for a file that seems to be copied out of its project, and to be merged with other files there.
@@ -34,14 +42,19 @@ fn is_lone_part(path: &Path, bounds: &Bounds) -> bool {
     }
 
     let text = read_text(path).unwrap_or_default();
-    let mut header = text.lines().take_while(|line| line.starts_with('#'));
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    !has_default_name(path)
-        || header.any(|line| {
-            let words = line.split(|c: char| c.is_whitespace() || "`()".contains(c));
-            let mut files = words.filter(|word| contains_any(word, &[".yml", ".yaml"]));
-            files.any(|file| file != name)
-        })
+    let mut header = text.lines().take_while(|line| line.starts_with('#'));
+    let is_other_compose_file = |word: &str| {
+        let is_other = word.contains("../") || file_name(word) != name;
+        is_other && file_name(word).contains("compose") && is_yaml(Path::new(word))
+    };
+    let names_other_file = header.any(|line| {
+        let mut words = line.split(|c: char| !c.is_alphanumeric() && !"-./_".contains(c));
+        words.any(|word| is_other_compose_file(word.trim_end_matches('.')))
+    });
+
+    let is_started_alone = text.contains(&format!("compose -f {name} up"));
+    names_other_file || !has_default_name(path) && !is_started_alone
 }
 
 /// True if another file may define a service, volume or network. `docker compose -f A -f B` merges

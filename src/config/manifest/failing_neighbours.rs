@@ -20,9 +20,7 @@ pub(super) fn failing_neighbour(service: Part<'_>) -> Option<ContainerFault> {
         ("minio/mc" | "quay.io/minio/mc", "latest") if needs_config_command(service) => {
             NeighbourFault::RemovedMinioCommand
         }
-        ("mysql", tag)
-            if is_new_mysql(tag) && has_in_command(service, "--default-authentication-plugin") =>
-        {
+        ("mysql", tag) if is_new_mysql(tag) && sets_default_plugin(service) => {
             NeighbourFault::RemovedMysqlOption
         }
         _ => return None,
@@ -45,12 +43,17 @@ fn needs_zookeeper(service: Part<'_>) -> bool {
             .all(|key| service.get(key).is_none())
 }
 
-/// True for MySQL 8.4 and later.
+/// True for MySQL 8.4 and later. The tag `8-debian` can be 8.0, and a digest can be any version.
 fn is_new_mysql(tag: &str) -> bool {
-    let version = tag.split('-').next().unwrap_or(tag);
-    ["8", "9", "latest", "lts"].contains(&version)
+    let version = tag.strip_suffix("-oracle").unwrap_or(tag);
+    ["8", "9", "latest", "lts", "oracle"].contains(&version)
         || version.starts_with("8.4")
         || version.starts_with("9.")
+}
+
+fn sets_default_plugin(service: Part<'_>) -> bool {
+    has_in_command(service, "--default-authentication-plugin")
+        || has_in_command(service, "--default_authentication_plugin")
 }
 
 fn needs_config_command(service: Part<'_>) -> bool {
