@@ -91,3 +91,32 @@ fn the_help_names_what_replaces_an_invented_field() {
         assert_finding("KY012", &[("wren.yaml", &text)], expected);
     }
 }
+
+#[test]
+fn a_compose_file_without_options_can_pass() {
+    let address = "environment: [JOB_MANAGER_RPC_ADDRESS=boss]";
+    let mount = format!("{address}\n    volumes: ['./a.yaml:/opt/flink/conf/config.yaml']");
+    let directory = repository(&[
+        ("compose.yaml", &cluster(address)),
+        ("mounting.yaml", &cluster(&mount)),
+        ("other.yaml", "services:\n  web: {image: nginx}\n"),
+        ("a.yaml", "rest.port: x\n"),
+    ]);
+
+    for (arguments, code) in [
+        (&["validate", "compose.yaml"][..], 0),
+        (&["validate", "mounting.yaml"], 3),
+        (&["validate", "other.yaml"], 3),
+        (&["config", "show", "compose.yaml"], 3),
+    ] {
+        let command = fctl(arguments.iter().copied());
+        command.dir(directory.path()).run().exits(code);
+    }
+}
+
+#[test]
+fn a_piped_compose_file_is_no_configuration_of_flink() {
+    let text = cluster("environment: [JOB_MANAGER_RPC_ADDRESS=boss]").replace("boss", "jobmanager");
+    let run = fctl(["validate", "-"]).stdin(text).run().exits(3);
+    assert!(run.stderr.contains("this is a compose file"), "{run:?}");
+}

@@ -219,5 +219,5 @@ fn a_long_text_with_many_aliases() {
 
     let (_directory, path) = temporary("docker-compose.yml", text.as_bytes());
     let run = fctl(["validate", &path]).through(&["/usr/bin/prlimit", "--as=1500000000"]);
-    assert!(run.run().exits(3).stderr.contains("FLINK_PROPERTIES"));
+    assert!(run.run().exits(0).stdout.contains("no findings"));
 }

@@ -1,5 +1,6 @@
 //! Checks faults of a compose file that depend on the files around it.
 
+use super::assessed::LoadOptions;
 use super::client_version::other_client_version;
 use super::compose_part::{has_default_name, is_defined_elsewhere, mark_lone_part};
 use super::containers::{DescribedContainer, read_text, services_of};
@@ -51,7 +52,11 @@ use std::sync::Arc;
 
 /// Removes the faults of containers that the files around the manifest refute. Without a path, only the
 /// manifest itself is known, and uncertain faults are removed.
-pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest) {
+pub(super) fn remove_refuted_faults(
+    text: &FileText<'_>,
+    manifest: &mut Manifest,
+    options: LoadOptions,
+) {
     let bounds = &text.file.bounds;
     let path = text.path.as_deref().and_then(|path| bounds.real_path(path));
     let is_merged = LazyCell::new(|| {
@@ -91,7 +96,8 @@ pub(super) fn remove_refuted_faults(text: &FileText<'_>, manifest: &mut Manifest
         faults.extend(merge_same(shared));
 
         let was_only_for_faults = had_faults && inner.started.faults.is_empty() && is_empty(inner);
-        !was_only_for_faults || is_listed(text.file)
+        // Other commands than `validate` need options.
+        !was_only_for_faults || options.uses_readers && is_listed(text.file)
     });
     remove_repeated_volume(manifest);
 }

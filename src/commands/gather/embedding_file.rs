@@ -61,7 +61,7 @@ pub(super) fn read(
         manifest.report_invalid_yaml(&content);
     }
 
-    compose_checks::remove_refuted_faults(text, &mut manifest);
+    compose_checks::remove_refuted_faults(text, &mut manifest, options);
     related_files::find_callers(text, &mut manifest);
     if options.uses_readers {
         chart::add_template_objects(text, &content, &mut manifest);

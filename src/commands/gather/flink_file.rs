@@ -268,7 +268,8 @@ fn file_name(
             by_name
         });
     }
-    if text.name == "<stdin>" {
+    // The service `jobmanager` of a compose file would be taken for a section of options.
+    if text.name == "<stdin>" && OtherFile::of(&content) != Some(OtherFile::Compose) {
         // Complete keys can also be a flink-conf.yaml, which Flink 2 does not read.
         let is_yaml =
             usual_file == FileName::Yaml && file_by_options(&content, None) == FileName::Yaml;

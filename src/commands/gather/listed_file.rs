@@ -3,10 +3,10 @@
 use super::containers::{DescribedContainer, services_of};
 use crate::io::ConfigFile;
 
-/// True if a search lists a compose file without options and faults: it starts Flink, and has no
+/// True if a compose file without options and faults is listed: it starts Flink, and has no
 /// configuration file that stands for it in the report.
 pub(super) fn is_listed(file: &ConfigFile) -> bool {
-    let path = file.file.as_deref().filter(|_| file.by_walk);
+    let path = file.file.as_deref();
     let Some(path) = path.and_then(|path| file.bounds.real_path(path)) else {
         return false;
     };
