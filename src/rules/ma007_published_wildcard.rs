@@ -28,7 +28,7 @@ rest.address: 0.0.0.0
 rest.bind-address: 0.0.0.0
 ```
 Remove `rest.address`: each JobManager then publishes its own address. In `FLINK_PROPERTIES`, write the name of the
-JobManager's service instead, because Flink's images have `rest.address: 0.0.0.0` themselves.
+JobManager's service instead, because the images from Flink 1.15 on have `rest.address: 0.0.0.0` themselves.
 
 ## Flink versions
 All. The finding is only an info if high availability is off, or if something other than Flink leads clients to the

@@ -146,7 +146,7 @@ fn message_and_help(mistake: &AddressMistake) -> (String, String) {
         AddressMistake::Underscore { host } => (
             "Flink cannot call a host with an underscore in its name: no TaskManager registers".to_owned(),
             format!(
-                "write a name without `_` in each address; if the JobManager's service or host has none, rename it to {}",
+                "call the JobManager by a name without `_` in each address; if its service or host has no such name, rename it to {}",
                 host.replace('_', "-")
             ),
         ),
@@ -243,6 +243,7 @@ fn rename_hint(service: &str) -> &'static str {
     }
 }
 
+/// The service that the help proposes as the address. Empty if it proposes none.
 fn proposed_service(kind: &FaultKind) -> &str {
     match kind {
         FaultKind::NoAddress {

@@ -8,8 +8,8 @@ use crate::config::source::floor_boundary;
 const SECRET_WORDS: &str = "cred creds dsn licence license passwort pat pin psw salt sas";
 
 /// Behind these words, `key` means no secret.
-const HARMLESS_KEYS: &str = "bucket config entropy file grouping label max message num partition per precombine primary \
-    public routing selector sharding topology";
+const HARMLESS_KEYS: &str = "config entropy file grouping label max message num partition per \
+    precombine primary public routing selector sharding topology";
 
 /// A random text is no secret if its name ends with one of these words.
 const HARMLESS_WORDS: &str = "address bucket checksum class digest dir endpoint fingerprint host \
@@ -122,12 +122,12 @@ fn is_secret_address(name_words: &[&str], value: &str) -> bool {
     let address = value.split(' ').next().unwrap_or(value);
     let is_webhook = name_words.iter().any(|word| is_listed("webhook", word));
     let has_oracle_login = address.contains("jdbc:oracle:thin:") && !address.contains(":@");
-    let path = ["http://", "https://"]
+    let behind_scheme = ["http://", "https://"]
         .iter()
         .find_map(|scheme| Some(address.split_once(scheme)?.1));
 
     has_oracle_login
-        || path.is_some_and(|path| path.contains("/webhook"))
+        || behind_scheme.is_some_and(|rest| rest.contains("/webhook"))
         || is_webhook && address.contains("://")
         || SECRET_ADDRESSES.iter().any(|part| address.contains(part))
 }

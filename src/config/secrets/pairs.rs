@@ -172,10 +172,11 @@ impl Pair<'_> {
     }
 }
 
-/// Only the key of a line that sets an option: its value is checked under that key.
+/// Only the key of a line that sets an option: its value is checked under that key. A line with `@`
+/// stays whole, because it can be a login: `first.last:password@host`.
 fn without_own_value(line: &str) -> &str {
     let key = line.split_once(':').map(|(key, _)| key);
-    key.filter(|key| key.contains('.') && !key.contains(['/', ' ']))
+    key.filter(|key| key.contains('.') && !key.contains(['/', ' ']) && !line.contains('@'))
         .unwrap_or(line)
 }
 

@@ -40,6 +40,8 @@ fn variables_of_a_service() {
         "\n      OPTIONS: -Dchat=https://hooks.example/h7kq2 -Xmx1g",
         "\n      STORAGE_KEY: ${A:?}h7kq2${B}",
         "\n      STORAGE_KEY: |\n        a.b: h7kq2",
+        "\n      BUCKET_KEY: h7kq2",
+        "\n      DATABASE: |\n        first.last:h7kq2@tcp(db)/orders",
         "\n      licenseKey: h7kq2",
         "\n      SLACK: ${URL:-https://hooks.slack.com/services/h7kq2}",
         "\n      DATABASE: root:h7kq2@tcp(db:3306)/orders",
