@@ -25,7 +25,20 @@ pub fn likely_secrets(text: &str) -> Vec<Span> {
         let place = named_pair.and_then(|pair| pair.secret_place(text));
         places.extend(place.into_iter().flat_map(|place| lines_of(text, place)));
     }
-    places
+
+    places.extend(mysql_logins(text));
+    merged(places)
+}
+
+/// The places of `user:password` in `user:password@tcp(host)`, wherever that stands in a line.
+fn mysql_logins(text: &str) -> impl Iterator<Item = Span> {
+    let mut searched = 0;
+    text.match_indices("@tcp(").map(move |(end, _)| {
+        let before = text[searched..end].trim_end_matches(|c: char| !c.is_whitespace());
+        let start = searched + before.len();
+        searched = end;
+        Span::new(start, end)
+    })
 }
 
 /// Splits a place into its lines, so that a finding inside of it keeps its line number.
@@ -44,8 +57,7 @@ pub(crate) fn without_likely_secrets(key: &str, value: &str) -> String {
         return HIDDEN.to_owned();
     }
 
-    let places = merged(likely_secrets(value));
-    mask_spans(value, &places)
+    mask_spans(value, &likely_secrets(value))
 }
 
 /// Joins `name` and `value`, which a variable of Kubernetes has in any order.
