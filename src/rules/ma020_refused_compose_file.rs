@@ -23,7 +23,9 @@ Compose files that start Flink:
 - An entry in the map of `depends_on` is empty, or one in the list of `environment` is written as `- NAME: value`. The report
   masks all values of such a list.
 - An entry of `ports` or `volumes` has a space behind its colon.
-- In a `healthcheck`, a duration has no valid unit, or the list in `test` does not begin with `CMD`, `CMD-SHELL` or `NONE`.
+- In a `healthcheck`, the list in `test` does not begin with `CMD`, `CMD-SHELL` or `NONE`.
+- Docker Compose cannot read a value: a duration without a valid unit, `2Gi` or `500m` as for Kubernetes, a port such as `80811`,
+  an unknown `condition`, `restart: false`, or a number without quotes in `user`.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a file beside or above it can use
   the names of other files.
@@ -214,9 +216,9 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             "the list in `test` does not begin with `CMD` or `CMD-SHELL`: Docker Compose refuses the file".to_owned(),
             "write the command as one string, as in `test: curl -f http://localhost:8081`".to_owned(),
         ),
-        Refusal::NoDuration { key } => (
-            format!("`{key}` is not a duration: Docker Compose refuses the file"),
-            "write a number and `s`, `m` or `h` without a space, such as `30s`".to_owned(),
+        Refusal::WrongValue { key, expected, help } => (
+            format!("`{key}` is not {expected}: Docker Compose refuses the file"),
+            (*help).to_owned(),
         ),
         Refusal::DoubleKey { key } => (
             format!("{key} stands twice in the same map: Docker Compose refuses the file"),

@@ -51,6 +51,26 @@ fn a_service_is_not_written_like_a_pod() {
 }
 
 #[test]
+fn values_that_docker_compose_cannot_read() {
+    for (lines, expected) in [
+        ("mem_limit: 2Gi", "`mem_limit` is not a size"),
+        ("mem_limit: 2GiB", ""),
+        ("mem_limit: ${MEMORY}i", ""),
+        ("deploy: {resources: {limits: {cpus: 500m}}}", "`0.5`"),
+        ("stop_grace_period: 30", "is not a duration"),
+        ("restart: false", "`unless-stopped`"),
+        ("restart: no", ""),
+        ("user: 9999", "in quotes"),
+        ("ports: ['80811:8081']", "up to 65535"),
+        ("ports: ['localhost:8081:8081']", "IP_ADDRESS"),
+        ("ports: ['@PORT@:8081', '127.0.0.1::8082']", ""),
+        ("depends_on: {worker: {condition: up}}", "`service_started`"),
+    ] {
+        assert_finding("MA020", &[("compose.yaml", &cluster(lines))], expected);
+    }
+}
+
+#[test]
 fn the_resource_of_a_deployment_has_no_limits() {
     let text = "\
 apiVersion: flink.apache.org/v1beta1

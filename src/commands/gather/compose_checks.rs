@@ -262,7 +262,7 @@ const fn can_be_overridden(kind: &FaultKind) -> bool {
             | FaultKind::RefusedFile(
                 Refusal::WrongType { .. }
                     | Refusal::TestWithoutKind
-                    | Refusal::NoDuration { .. }
+                    | Refusal::WrongValue { .. }
                     | Refusal::MissingEnvFile { .. }
                     | Refusal::SharedPort { .. }
                     | Refusal::ScaledName { .. },

@@ -33,8 +33,12 @@ pub enum Refusal {
     MapAsPair { list: &'static str },
     /// The list in `test` of a health check begins with another word than `CMD` or `CMD-SHELL`.
     TestWithoutKind,
-    /// A duration of a health check has no unit, or an unknown one.
-    NoDuration { key: &'static str },
+    /// The text of a value is not what is `expected`: `a duration`.
+    WrongValue {
+        key: &'static str,
+        expected: &'static str,
+        help: &'static str,
+    },
     /// The repository lacks this `env_file` of a service.
     MissingEnvFile { path: String },
     /// `- NAME = value` in `environment`.

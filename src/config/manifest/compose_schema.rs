@@ -1,14 +1,12 @@
-//! Finds keys and values that the schema of Docker Compose does not allow. The lists are those of the
+//! Finds keys and shapes that the schema of Docker Compose does not allow. The lists are those of the
 //! schema in Docker Compose 5.5.
 
 use super::compose_fault::Refusal;
+use super::compose_values::{MOST_ENTRIES, is_scalar, value_refusal};
 use super::names::PROPERTIES;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use strsim::osa_distance;
-
-/// At most this many entries of a map are read.
-const MOST_ENTRIES: usize = 200;
 
 const FILE_KEYS: &str = "configs include models name networks secrets services version volumes";
 
@@ -130,7 +128,6 @@ fn service_refusal(name: Part<'_>, service: Part<'_>) -> Option<(Refusal, Span)>
     };
     in_map
         .or_else(in_dependencies)
-        .or_else(|| health_check_refusal(service))
         .or_else(|| map_as_variable(service))
         .or_else(|| map_as_pair(service))
         .or_else(|| {
@@ -142,6 +139,7 @@ fn service_refusal(name: Part<'_>, service: Part<'_>) -> Option<(Refusal, Span)>
                 is_wrong.then(|| wrong_type(key, "a list"))
             })
         })
+        .or_else(|| value_refusal(service))
 }
 
 /// The first `- NAME: value` in the list of `environment`. CF018 reports it for `FLINK_PROPERTIES`.
@@ -174,45 +172,6 @@ fn first_key(item: Part<'_>) -> Option<Part<'_>> {
     let (key, value) = item.pairs().next()?;
     let has_braces = item.span().start < key.span().start;
     (!has_braces || !value.is_null()).then_some(key)
-}
-
-/// Checks the beginning of `test`, and the durations.
-fn health_check_refusal(service: Part<'_>) -> Option<(Refusal, Span)> {
-    const DURATIONS: [&str; 4] = ["interval", "start_interval", "start_period", "timeout"];
-    const TEST_KINDS: [&str; 3] = ["CMD", "CMD-SHELL", "NONE"];
-
-    let check = service.get("healthcheck")?;
-    // Docker Compose checks `test` only in the services that it would start.
-    let test = check
-        .get("test")
-        .filter(|_| service.get("profiles").is_none());
-    let kind = test.and_then(|test| test.items().next());
-    let is_wrong_kind = |kind: &Part<'_>| {
-        is_scalar(*kind) && kind.text().is_some_and(|text| !TEST_KINDS.contains(&text))
-    };
-    if let Some(kind) = kind.filter(is_wrong_kind) {
-        return Some((Refusal::TestWithoutKind, kind.span()));
-    }
-
-    DURATIONS.into_iter().find_map(|key| {
-        let value = check.get(key).filter(|value| is_scalar(*value))?;
-        let refusal = Refusal::NoDuration { key };
-        let is_bare_zero = value.text() == Some("0") && value.is_typed();
-        (is_bare_zero || is_wrong_duration(value.text()?)).then(|| (refusal, value.span()))
-    })
-}
-
-/// True for `10`, `5 s` and `1min`. Some versions of Docker Compose accept days and weeks.
-fn is_wrong_duration(text: &str) -> bool {
-    const UNITS: [&str; 10] = [
-        "ns", "us", "\u{b5}s", "\u{3bc}s", "ms", "s", "m", "h", "d", "w",
-    ];
-
-    let is_in_number = |c: char| c.is_ascii_digit() || c == '.';
-    let mut units = text.split(is_in_number).filter(|unit| !unit.is_empty());
-    text.starts_with(is_in_number)
-        && text != "0"
-        && (text.ends_with(is_in_number) || units.any(|unit| !UNITS.contains(&unit)))
 }
 
 /// Checks `networks` or `volumes` at the top of the file. `keys` are those of their entries.
@@ -299,21 +258,6 @@ fn name_in_compose<'a>(key: &str, keys: &'a str) -> Option<&'a str> {
 
 fn is_service(part: Part<'_>) -> bool {
     part.get("image").is_some() || part.get("build").is_some()
-}
-
-/// False for `!reset null`, which removes the value of another file, and for a placeholder.
-fn is_scalar(part: Part<'_>) -> bool {
-    let is_value = |text: &str| !["", "null", "~"].contains(&text) && !text.contains(['$', '{']);
-    part.is_null()
-        || part
-            .text()
-            .is_some_and(|text| is_value(text) && !is_word_in_capitals(text))
-}
-
-/// True for `VOLUMES_PLACEHOLDER`, which a script can replace.
-fn is_word_in_capitals(text: &str) -> bool {
-    let is_allowed = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';
-    text.chars().all(is_allowed) && text.contains(|c: char| c.is_ascii_uppercase())
 }
 
 /// False for `{{ ports }}` in a template, and for `!reset {}`.

@@ -27,6 +27,7 @@ mod compose_file;
 mod compose_refusal;
 mod compose_schema;
 mod compose_server;
+mod compose_values;
 mod compose_variables;
 mod config_map_file;
 mod config_map_use;
