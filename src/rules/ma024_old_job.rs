@@ -72,10 +72,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         };
         let message =
             format!("`{image}`{version} has {change}: the job that uses it in {job_file} fails");
-        let help = help_text(subject, job_version.as_deref().unwrap_or("1.20"), *job_java);
+        let job_version = job_version.as_deref().unwrap_or("1.20");
+        let help = help_text(subject, job_version, *job_java);
         findings
             .at(Severity::Warning, fault.place, message)
-            .help(help + other_way);
+            .help(help + scala_hint(job_file, job_version) + other_way);
     }
 }
 
@@ -96,6 +97,16 @@ fn help_text(subject: &Subject<'_>, job_version: &str, job_java: Option<u32>) ->
             "name the Flink version for which the job is built {PLACES}, for example flink:{job_version}{}",
             java_text(job_version, job_java).unwrap_or_default()
         ),
+    }
+}
+
+/// An image without a suffix has Scala 2.12. Flink 1.14 is the last version with one for 2.11.
+fn scala_hint(job_file: &str, job_version: &str) -> &'static str {
+    let is_scala = job_file.rsplit('.').next() == Some("scala");
+    if is_scala && NamedVersion::read(job_version) < NamedVersion::read("1.15") {
+        "; for Scala 2.11, add `-scala_2.11` behind the version"
+    } else {
+        ""
     }
 }
 

@@ -263,6 +263,10 @@ fn the_image_for_an_old_job_has_the_version_of_its_build() {
     assert!(help("MA024", &files).ends_with("flink:1.8"));
     assert!(help("MA024", &files[..2]).ends_with("flink:1.20"));
 
+    let in_scala = [files[0], ("job/src/Wren.scala", job), files[2]];
+    assert!(help("MA024", &in_scala).contains("add `-scala_2.11`"));
+    assert!(help("MA024", &in_scala[..2]).ends_with("flink:1.20"));
+
     let application = compose.replace("command: jobmanager", "command: standalone-job");
     let files = [("compose.yaml", &*application), files[1], files[2]];
     assert!(help("MA024", &files).contains("does not know `standalone-job`"));

@@ -1,7 +1,9 @@
 //! Finds out whether a compose file is only a part of a project, so that other files can define its names.
 
 use super::containers::read_text;
-use super::files_around::{any_file_around, is_included_from_above, is_script, is_yaml};
+use super::files_around::{
+    any_file_around, is_included_from_above, is_script, is_yaml, starts_alone,
+};
 use super::project_files::root_above;
 use crate::config::manifest::{ContainerFault, FaultKind, Refusal, file_name};
 use crate::io::{Bounds, ConfigFile};
@@ -53,8 +55,7 @@ fn is_lone_part(path: &Path, bounds: &Bounds) -> bool {
         words.any(|word| is_other_compose_file(word.trim_end_matches('.')))
     });
 
-    let is_started_alone = text.contains(&format!("compose -f {name} up"));
-    names_other_file || !has_default_name(path) && !is_started_alone
+    names_other_file || !has_default_name(path) && !starts_alone(&text, path)
 }
 
 /// True if another file may define a service, volume or network. `docker compose -f A -f B` merges

@@ -297,12 +297,16 @@ fn names_several_files(line: &str) -> bool {
     !is_link && has_two_names(line) && (is_about_merging || parts.any(has_two_names))
 }
 
-/// True if a script or a page starts a compose file without others: `docker compose -f FILE up`.
+/// True if a script or a page starts a compose file without others.
 pub(super) fn is_used_alone(path: &Path, bounds: &Bounds) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let command = format!("compose -f {name} up");
-    any_file_around(path, bounds, is_script, |text| text.contains(&command))
+    any_file_around(path, bounds, is_script, |text| starts_alone(text, path))
         && !may_be_merged(path, bounds)
+}
+
+/// True if a text has `compose -f FILE up` for this compose file.
+pub(super) fn starts_alone(text: &str, path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    text.contains(&format!("compose -f {name} up"))
 }
 
 /// True if the line has a name, and not only a longer one.
