@@ -33,7 +33,13 @@ pub fn likely_secrets(text: &str) -> Vec<Span> {
 /// The places of `user:password` in `user:password@tcp(host)`, wherever that stands in a line.
 fn mysql_logins(text: &str) -> impl Iterator<Item = Span> {
     let mut searched = 0;
-    text.match_indices("@tcp(").map(move |(end, _)| {
+    let is_before_server = |at: &usize| {
+        ["@tcp(", "@unix("]
+            .iter()
+            .any(|start| text[*at..].starts_with(start))
+    };
+    let ends = text.match_indices('@').map(|(at, _)| at);
+    ends.filter(is_before_server).map(move |end| {
         let before = text[searched..end].trim_end_matches(|c: char| !c.is_whitespace());
         let start = searched + before.len();
         searched = end;

@@ -46,7 +46,7 @@ fn variables_of_a_service() {
         "\n      SLACK: ${URL:-https://hooks.slack.com/services/h7kq2}",
         "\n      DATABASE: root:h7kq2@tcp(db:3306)/orders",
         "\n      ARGUMENTS: migrate -a root:h7kq2@tcp(db)/orders up",
-        "\n    - ARGUMENTS=migrate -a root:h7kq2@tcp(db)/orders up",
+        "\n    - ARGUMENTS=migrate -a root:h7kq2@unix(/db)/orders up",
         "\n      DATABASE_URL: jdbc:oracle:thin:scott/h7kq2@db:1521/orders",
         &format!("\n      HEADER: Bearer {RANDOM}"),
         &format!("\n      WEATHER_APPID: {RANDOM}"),
