@@ -62,7 +62,7 @@ fn values_that_docker_compose_cannot_read() {
         ("restart: no", ""),
         ("user: 9999", "in quotes"),
         ("ports: ['80811:8081']", "up to 65535"),
-        ("ports: ['localhost:8081:8081']", "IP_ADDRESS"),
+        ("ports: ['localhost:8081:8081']", "127.0.0.1"),
         ("ports: ['@PORT@:8081', '127.0.0.1::8082']", ""),
         ("depends_on: {worker: {condition: up}}", "`service_started`"),
     ] {

@@ -35,24 +35,24 @@ const FORMS: [Form; 6] = [
         paths: "cpus deploy.resources.limits.cpus deploy.resources.reservations.cpus",
         expected: "a number",
         help: "write the number of cores, such as `0.5` for `500m`",
-        is_wrong: |_, text| begins_with_digit(text) && text.parse::<f64>().is_err(),
+        is_wrong: |_, text| begins_with_digit(text) && (text.ends_with('m') || text.contains(',')),
     },
     Form {
         paths: "restart",
-        expected: "a text",
+        expected: "a string",
         help: "write `\"no\"`, `always`, `on-failure` or `unless-stopped`",
         is_wrong: |value, text| value.is_typed() && ["false", "true"].contains(&text),
     },
     Form {
         paths: "user",
-        expected: "a text",
+        expected: "a string",
         help: "put the number in quotes",
         is_wrong: |value, text| value.is_typed() && text.parse::<u32>().is_ok(),
     },
     Form {
         paths: "ports",
-        expected: "a list of ports",
-        help: "write this entry as `HOST_PORT:PORT` or `IP_ADDRESS:HOST_PORT:PORT`, with ports up to 65535 and without spaces",
+        expected: "valid",
+        help: "write this entry as `8081:8081` or `127.0.0.1:8081:8081`, with ports up to 65535 and without spaces",
         is_wrong: |_, text| is_wrong_port(text),
     },
 ];
@@ -70,7 +70,10 @@ pub(super) fn value_refusal(service: Part<'_>) -> Option<(Refusal, Span)> {
 
 impl Form {
     fn refusal_at(&self, service: Part<'_>, path: &'static str) -> Option<(Refusal, Span)> {
-        let part = path.split('.').try_fold(service, Part::get)?;
+        let part = path
+            .split('.')
+            .try_fold(service, Part::get)
+            .filter(|part| !part.has_own_tag())?;
         let mut values = part.items().take(MOST_ENTRIES).chain([part]);
         let value = values.find(|value| {
             let text = value.text().filter(|_| is_scalar(*value));

@@ -207,6 +207,11 @@ impl<'a> Part<'a> {
             .any(|name| tag.ends_with(name))
     }
 
+    /// True for a value behind a tag such as `!reset`, which means something only to one program.
+    pub fn has_own_tag(self) -> bool {
+        self.tree.tag(self.id).starts_with('!')
+    }
+
     /// True for `~`, `null` and an empty value without quotes.
     pub fn is_null(self) -> bool {
         let is_plain = matches!(&self.tree.nodes[self.id].kind, Kind::Scalar(_, true));
