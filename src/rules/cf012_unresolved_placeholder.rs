@@ -1,13 +1,15 @@
 //! CF012: a placeholder that Flink does not replace.
 
 use super::cf001_dropped_line::belongs_elsewhere;
+use super::cf012_samples::check_samples;
 use super::ky006_clear_text_secret::is_filled_in_later;
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, contains_any, file_name};
+use crate::config::manifest::{contains_any, file_name};
 use crate::config::placeholder::{has_placeholder, is_shell_variable};
 use crate::config::{NoteKind, Span};
 use crate::report::Severity;
 use crate::words::{counted, shortened};
+use std::collections::HashSet;
 
 pub(super) static RULE: Rule = Rule {
     id: "CF012",
@@ -21,7 +23,11 @@ Values and lines with placeholders of a template: `${NAME}`, `{{ name }}`, `{% i
 
 Text of Flink's own examples that was never replaced is reported, too: `hdfs://namenode-host:port/flink`, and
 `com.job.ClassName` or `<job arguments>` among the arguments of a container. In a recursive search, such a container is
-only an info: people keep these examples as patterns.
+only an info: people keep these examples as patterns. A directory such as `s3://<bucket>` or `s3://your-bucket` is also a warning
+in a named file, and an info in a search.
+
+In a FlinkDeployment, the rule reports `${NAME}` and `$(NAME)` only if a pod template has a variable with this name, and
+the file has at most 256 KiB.
 
 ## Why it matters
 Flink has no variables in its configuration. It uses the text as it is, for example as a host name or a directory.
@@ -45,42 +51,71 @@ All. An info for a manifest whose name says that it is a template, such as `flin
 /// Few people write so many by mistake.
 const MANY_PLACEHOLDERS: usize = 5;
 
-/// True if the value is still text of Flink's examples, with `port` where a number should be.
-fn is_sample(value: &str) -> bool {
-    value.contains(":port/") || value.ends_with(":port") || value.contains("IP address")
-}
+/// Reports `${NAME}` and `$(NAME)` in a FlinkDeployment whose pods have that variable. The author then
+/// expects the pod to fill it in, and no templating step.
+fn check_pod_variables(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    /// A shell, Kubernetes or the operator reads these options.
+    const OTHER_SECTIONS: [&str; 3] = ["containerized.", "env.", "kubernetes."];
+    /// Each object of a file searches its whole text.
+    const MOST_BYTES: usize = 256 * 1024;
 
-/// Reports text of Flink's examples in options, and in the arguments of containers.
-fn check_samples(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    for fault in &subject.target.started.faults {
-        let FaultKind::SampleArgument { text } = &fault.kind else {
-            continue;
-        };
-        let effect = if text.starts_with('<') {
-            "the job gets these words as an argument"
-        } else {
-            "the JobManager does not find this class, and exits"
-        };
-        let message = format!("`{text}` is still the text of Flink's example: {effect}");
-        findings
-            .at(Severity::Warning, fault.place, message)
-            .also(fault.other_places.iter().copied(), "the same text")
-            .help("name the class and the arguments of your job, and remove the words in `<>`");
+    let text = &subject.source.text;
+    let is_plain = subject
+        .flink_deployment()
+        .is_some_and(|object| !object.is_in_template);
+    let has_variables = || subject.written().any(|entry| entry.text().contains('$'));
+    let may_be_replaced = || contains_any(text, &["envsubst", "FLINK_CONF_DIR"]);
+    if !is_plain || text.len() > MOST_BYTES || !has_variables() || may_be_replaced() {
+        return;
     }
 
-    for entry in subject.written().filter(|e| is_sample(&e.text())) {
-        let message = format!(
-            "`{}` still has the text of an example as its value",
-            entry.key
-        );
-        findings
-            .value(Severity::Warning, entry, message)
-            .help("write your own host and port; Flink uses this text as it is");
-    }
+    let names = text
+        .lines()
+        .filter_map(|line| line.trim().strip_prefix("- name: "));
+    let names: HashSet<&str> = names.map(|name| name.trim_matches(['"', '\''])).collect();
+    let uses_pod_variable = |value: &str| {
+        let mut variables = value
+            .split('$')
+            .skip(1)
+            .filter_map(|rest| rest.strip_prefix(['{', '(']));
+        variables.any(|rest| {
+            rest.split(['}', ')'])
+                .next()
+                .is_some_and(|name| names.contains(name))
+        })
+    };
+    let mut entries = subject.written().filter(|entry| {
+        !OTHER_SECTIONS
+            .iter()
+            .any(|section| entry.key.starts_with(section))
+            && uses_pod_variable(&entry.text())
+    });
+    let Some(first) = entries.next() else {
+        return;
+    };
+
+    let is_login_for_s3 = first.key.contains("s3")
+        && contains_any(&first.key.replace('-', "."), &["access.key", "secret.key"]);
+    let help = if is_login_for_s3 {
+        "delete both keys for S3, and call the pod's variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
+    } else {
+        "delete the option"
+    };
+    let message = format!(
+        "the pod's variables are not replaced in `{}`: Flink reads the value literally",
+        first.key
+    );
+    findings
+        .value(Severity::Warning, first, message)
+        .also(entries.map(|entry| entry.value_span), "not replaced either")
+        .help(format!(
+            "{help}; or replace the variable before `kubectl apply`, and check that result"
+        ));
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_samples(subject, findings);
+    check_pod_variables(subject, findings);
 
     // The Docker images replace variables in the options that they are given.
     if subject.target.is_part {

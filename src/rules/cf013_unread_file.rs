@@ -26,7 +26,7 @@ The images of 1.19 and 1.20 have only `config.yaml`. A Dockerfile that appends t
 the memory sizes of the image. The rule warns about a service that gets its size in no other way.
 
 A ConfigMap is reported if no pod of the project mounts it, and it sets high availability or checkpoints that the
-JobManager beside it lacks.
+JobManager beside it lacks. Outside of a project, the file must have the TaskManagers and a Service, too.
 If only the JobManager or only the TaskManagers of a compose file get the file, the rule reports an option that the other
 process lacks: high availability, the directory or interval of checkpoints, the number of slots, or the size of the TaskManager.
 

@@ -44,7 +44,7 @@ a script, a Makefile or a Dockerfile changes an owner or permissions and names t
 It is also silent for a named volume in a file with `podman` in its name: Podman gives a new volume to the user of the container.
 
 The finding is an info if no job or SQL file of the repository turns checkpoints on, if their interval is commented out, and for a
-directory of the host if the repository names Docker Desktop, but not Linux.
+directory of the host if the repository names Docker Desktop, but not Linux, or if a mount begins with `${USERPROFILE}`.
 
 A volume of the TaskManagers with a name such as `output` counts, too, if a job that reads Kafka or CDC writes files there.
 

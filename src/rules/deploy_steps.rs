@@ -211,7 +211,8 @@ fn is_override(name: &str) -> bool {
     name.contains("compose.override")
 }
 
-/// `STORE` for a finding about a value such as `<STORE>/ha`, and whether a dollar sign stands before it.
+/// `STORE` for a finding about a value such as `<STORE>/ha` or `s3://<STORE>`, and whether a dollar
+/// sign stands before it.
 fn placeholder_name(subject: &Subject<'_>, finding: &Diagnostic) -> Option<(String, bool)> {
     const RULES: [&str; 7] = [
         "CF012", "CF021", "CP005", "HA007", "KY004", "KY009", "MA011",
@@ -221,7 +222,19 @@ fn placeholder_name(subject: &Subject<'_>, finding: &Diagnostic) -> Option<(Stri
         .site
         .span()
         .filter(|_| RULES.contains(&finding.rule))?;
-    let value = subject.source.text.get(place.start..)?;
+    let scheme = subject
+        .source
+        .slice(place)
+        .split_once("://")
+        .map(|(scheme, _)| scheme);
+    let scheme = scheme.filter(|scheme| {
+        scheme
+            .chars()
+            .all(|c| c.is_ascii_lowercase() || "3\"'".contains(c))
+    });
+    let start = place.start + scheme.map_or(0, |scheme| scheme.len() + "://".len());
+
+    let value = subject.source.text.get(start..)?;
     let name = first_name(value);
     let is_variable = value.trim_start_matches(['"', '\'']).starts_with('$');
     let is_placeholder = name.starts_with(char::is_uppercase) && !name.contains(char::is_lowercase);

@@ -154,6 +154,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         && job_manager_keeps_files(subject, entry)
     {
         "is on a volume of the JobManager that a TaskManager lacks: the files of that TaskManager are deleted with its container"
+    } else if reason == LocalReason::Scheme && subject.flink_deployment().is_some() {
+        "is on a `hostPath`: unless the nodes share that directory, a pod on another node cannot restore jobs from it"
     } else {
         reason.text(has_ha)
     };

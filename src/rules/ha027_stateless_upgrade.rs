@@ -81,6 +81,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     };
     let help = if autoscaler.is_some() && !has_ha {
         "write `upgradeMode: last-state`, and turn on checkpoints and high availability, unless the job needs no state"
+    } else if !has_ha {
+        // Up to version 1.9, the operator refuses `last-state` without high availability.
+        "write `upgradeMode: last-state` and turn on high availability, unless the job needs no state"
     } else if is_on {
         "write `upgradeMode: last-state`, unless the job needs no state"
     } else {

@@ -1,6 +1,7 @@
 //! HA029: jobs in containers that make checkpoints, and lose them with the JobManager.
 
 use super::ha007_local_storage_dir::deleted_checkpoints;
+use super::ha031_forgotten_namespace::unset_namespace;
 use super::keys::{checkpoint_lines_text, ha_lines_text, shared_directory, storage_hint_text};
 use super::less_costly::known_compose_job_manager;
 use super::{Check, Findings, Rule, Subject};
@@ -170,13 +171,16 @@ fn help_text(subject: &Subject<'_>) -> String {
     } else {
         format!(", with `{CLUSTER_ID}: orders`")
     };
+    let namespace_line = unset_namespace(subject).map_or_else(String::new, |name| {
+        format!(", and `kubernetes.namespace: {name}`")
+    });
     let version_hint = if subject.is_release_sure() {
         ""
     } else {
         " (before Flink 1.12, use ZooKeeper instead)"
     };
     format!(
-        "set {lines}{id_line}; the pods need a service account that may change ConfigMaps{version_hint}"
+        "set {lines}{id_line}{namespace_line}; the pods need a service account that may change ConfigMaps{version_hint}"
     )
 }
 

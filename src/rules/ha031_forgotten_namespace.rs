@@ -44,22 +44,13 @@ All.",
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let ha = &subject.settings.ha;
-    let target = subject.target;
-    let is_started = target.started.known_job_manager().is_some();
-    if !ha.is_by_kubernetes() || !is_started || subject.found(NAMESPACE).is_some() {
+    let is_started = subject.target.started.known_job_manager().is_some();
+    if !ha.is_by_kubernetes() || !is_started {
         return;
     }
 
-    let object = target.object.as_ref();
-    let namespace = object.and_then(|object| object.namespace.as_deref());
-    let is_other_name = |name: &&str| {
-        let is_of_name = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
-        !["", "default"].contains(name) && name.bytes().all(is_of_name)
-    };
-    let (Some(namespace), Some(entry)) = (
-        namespace.filter(is_other_name),
-        subject.entry(ha.mode.entry()),
-    ) else {
+    let (Some(namespace), Some(entry)) = (unset_namespace(subject), subject.entry(ha.mode.entry()))
+    else {
         return;
     };
 
@@ -71,4 +62,12 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         .key(NAMESPACE)
         .rests_on_missing()
         .help(format!("set `{NAMESPACE}: {namespace}`; {STOP_JOBS_FIRST}"));
+}
+
+/// The namespace of the object, if Flink would use another one for its HA data.
+pub(super) fn unset_namespace<'a>(subject: &Subject<'a>) -> Option<&'a str> {
+    let namespace = subject.target.object.as_ref()?.namespace.as_deref()?;
+    let is_of_name = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
+    let is_other_name = !["", "default"].contains(&namespace) && namespace.bytes().all(is_of_name);
+    (is_other_name && subject.found(NAMESPACE).is_none()).then_some(namespace)
 }

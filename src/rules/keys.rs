@@ -264,8 +264,13 @@ fn own_storage(subject: &Subject<'_>) -> Option<String> {
                 .contains(&scheme.as_str())
                 .then(String::new)
         })?;
-        // Neither placeholders nor credentials.
-        let is_usual = |c: char| c.is_ascii_alphanumeric() || "-._:".contains(c);
+        // No credentials. In a manifest, a step before Flink can fill in `${BUCKET}`.
+        let signs = if subject.target.is_part {
+            "-._:${}"
+        } else {
+            "-._:"
+        };
+        let is_usual = |c: char| c.is_ascii_alphanumeric() || signs.contains(c);
         // On Azure, `@` stands between the container and the account.
         let is_on_azure = ["abfs", "abfss", "wasb", "wasbs"].contains(&scheme.as_str())
             && !authority.contains(':');

@@ -115,6 +115,13 @@ fn current_options(key: &str, version: Version) -> Vec<Spec> {
         .filter(|(spec, fallback)| fallback.deprecated && spec.key != key)
         .map(|(spec, _)| spec)
         .collect();
-    let young: Vec<Spec> = all.iter().copied().filter(|s| !s.deprecated).collect();
+
+    // An option that falls back on another current one gets its value from there.
+    let follows_other = |spec: &Spec| {
+        let mut fallbacks = spec.fallbacks().filter(|fallback| !fallback.deprecated);
+        fallbacks.any(|fallback| all.iter().any(|other| other.key == fallback.key))
+    };
+    let is_young = |spec: &Spec| !spec.deprecated && !follows_other(spec);
+    let young: Vec<Spec> = all.iter().copied().filter(is_young).collect();
     if young.is_empty() { all } else { young }
 }

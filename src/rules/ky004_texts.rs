@@ -84,6 +84,7 @@ pub(super) fn own_example(key: &str) -> Option<&'static str> {
         TARGET => {
             "delete the line, or write `remote`, which is the default, for a standalone cluster"
         }
+        "scheduler-mode" => "delete the line; its only value, `reactive`, needs `standalone-job`",
         SERIALIZATION => {
             "delete the line, or move all options to config.yaml and write a YAML list there"
         }

@@ -3,6 +3,7 @@
 use super::cf003_duplicate_key::whole_line;
 use super::ky008_image_size::check_image_size;
 use super::ky008_process::{Process, memory_options};
+use super::ky008_small_heap::check_small_heap;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{ConfigSource, FlinkProcess, ImageMaker};
 use crate::config::{Config, Entry, Origin, Span, value};
@@ -32,6 +33,10 @@ and 1728m. Other sizes must not conflict with these, unless the container sets i
 If the process starts without one of the options, fctl names this option. Otherwise it names the total size that is
 needed at least. For a TaskManager, that size leaves 128 MiB of heap for the tasks. The help says so if a service mounts
 a configuration file that fctl could not read.
+
+A total size that leaves the JobManager less than 32 MiB of heap, such as 600m, is a warning for Flink 1.18 to 1.20, and
+otherwise an info. With 24 MiB, Java 17 and G1, Flink 1.18 and 1.20 ran out of memory with the smallest job; 1.12, 1.16 and
+2.3 finished it.
 
 The finding is an info if a search finds a file for Flink 1.9 or older, or if the repository gives the file to Apache
 Beam.
@@ -72,6 +77,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             check_image_size(subject, findings, process);
         }
     }
+
+    check_small_heap(subject, findings);
 
     let has_no_size =
         |problem: &Option<MemoryError>| matches!(problem, Some(MemoryError::NoTotalSize(_)));

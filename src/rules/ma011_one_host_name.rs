@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
-use crate::config::manifest::FaultKind;
+use crate::config::manifest::{FaultKind, Property};
 use crate::config::masters::is_loopback;
 use crate::config::placeholder::has_placeholder;
 use crate::report::Severity;
@@ -18,6 +18,7 @@ Whether `taskmanager.host` or `taskmanager.bind-host` is the name of one host, a
 TaskManagers: `workers` beside the file names two hosts or more, or the manifest starts more than one replica. MA001
 reports `localhost`. If the name is one of those in `workers`, it is only a warning: each host can have its own file.
 It is an info if a script of the repository replaces a name in capital letters, such as `WORKER_IP`.
+The same holds for `taskmanager.resource-id`: a TaskManager replaces another one with the same id.
 
 In a compose file with high availability, the same address for several JobManagers is a warning. The address can
 also be in a file that they mount.
@@ -45,7 +46,7 @@ All.",
 };
 
 /// Each option, what its value is, what happens with one value for all TaskManagers, and what to do.
-const OPTIONS: [(&str, &str, &str, &str); 2] = [
+const OPTIONS: [(&str, &str, &str, &str); 3] = [
     (
         "taskmanager.host",
         "name",
@@ -58,19 +59,25 @@ const OPTIONS: [(&str, &str, &str, &str); 2] = [
         "on other hosts, the TaskManager does not start",
         "set it to 0.0.0.0",
     ),
+    (
+        "taskmanager.resource-id",
+        "id",
+        "the JobManager keeps only one of them",
+        "remove it: each TaskManager then makes its own id",
+    ),
 ];
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_job_managers(subject, findings);
 
-    let Some(task_managers) = task_managers_text(subject) else {
-        return;
-    };
-
     for (key, value_kind, effect, help) in OPTIONS {
         let Some(entry) = one_host(subject, key) else {
             continue;
         };
+        let Some(task_managers) = task_managers_text(subject, key) else {
+            continue;
+        };
+
         // People copy the file to each worker, and write its name into the copy.
         let workers = subject.target.neighbours.worker_hosts();
         let (severity, condition) = if workers.contains(&entry.text().trim()) {
@@ -101,9 +108,12 @@ fn check_job_managers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 }
 
-/// `5 replicas` or `3 hosts in workers`. `None` if only one TaskManager is known.
-fn task_managers_text(subject: &Subject<'_>) -> Option<String> {
-    let mut processes = subject.target.started.processes.iter();
+/// `5 replicas` or `3 hosts in workers`. `None` if only one TaskManager is known to get the option.
+fn task_managers_text(subject: &Subject<'_>, key: &str) -> Option<String> {
+    // An argument such as `-Dtaskmanager.host=$(POD_IP)` replaces the option of the file.
+    let is_own_value = |property: &Property| property.key == key && property.value.contains('$');
+    let processes = subject.target.started.processes.iter();
+    let mut processes = processes.filter(|process| !process.properties.iter().any(is_own_value));
     let replicated =
         processes.find(|process| !process.is_job_manager() && process.replica_count() > 1);
     if let Some(process) = replicated {

@@ -12,7 +12,8 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 The jars in the variable `ENABLE_BUILT_IN_PLUGINS` of containers with an image of the Flink project. The name of each jar
-ends with the Flink version, patch release included. `flink:latest` has no jar of Flink 1.
+ends with the Flink version, patch release included. `flink:latest` has no jar of Flink 1. Since Flink 1.11, the
+reporters (`flink-metrics-...`) are in `plugins`, so the start script does not find them in `opt`.
 
 If a compose file builds its image `FROM flink`, the variable can also be an `ENV`, and the rule checks the jars that `cp` and
 `mv` take out of `opt`. A value in an `env_file` is not checked.
@@ -69,6 +70,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             PluginFault::OtherVersion => (
                 Severity::Error,
                 format!("`{image}` does not have the {noun} `{jar}`: {failing} {effect}"),
+            ),
+            PluginFault::Reporter => (
+                Severity::Error,
+                format!("`{image}` does not have `{jar}` in `opt`: {failing} {effect}"),
             ),
             PluginFault::OtherVersionInBase => (
                 Severity::Warning,

@@ -35,8 +35,9 @@ It also warns of TaskManagers with `hostNetwork: true` and without `dnsPolicy: C
 
 The Services are those in the same file, in the files of the same directory, and in the resources of its
 `kustomization.yaml`. If these are only a part of a cluster, the directories above, beside and below count, too.
-The rule is silent if no JobManager is among them, or if a template, a name prefix or a patch
-can change them. In a Helm chart with a `flink-conf.yaml` in a ConfigMap, the ports of the Service are checked with the
+The rule is silent if no JobManager is among them, or if a template, a name prefix or a patch can change them.
+Without a TaskManager, it only reports missing ports, of the Service that the JobManager has as its own address.
+In a Helm chart with a `flink-conf.yaml` in a ConfigMap, the ports of the Service are checked with the
 chart's default values.
 
 ## Why it matters

@@ -53,10 +53,10 @@ pub fn soften_by_repository(
             Mitigation::needed_by(subject, finding),
             Mitigation::unused_masters(subject, finding.rule),
         ];
-        let reason = mitigations
-            .iter()
-            .flatten()
-            .find_map(|mitigation| mitigation.reason(Option::as_ref(&repository)?));
+        let reason = mitigations.iter().flatten().find_map(|mitigation| {
+            let of_repository = || mitigation.reason(Option::as_ref(&repository)?);
+            mitigation.reason_in_file(subject).or_else(of_repository)
+        });
         let of_step = || {
             let step = DeployStep::needed_by(subject, finding)?;
             let mut files = Option::as_ref(&repository)?.deploy_files.iter();
@@ -117,6 +117,20 @@ impl Mitigation {
         applies.then_some(Self::UnusedMasters {
             needs_yarn: rule == "HA009",
         })
+    }
+
+    /// The end of a sentence, if the checked file shows it.
+    fn reason_in_file(&self, subject: &Subject<'_>) -> Option<String> {
+        // With a default, as in `${USERPROFILE:-$HOME}`, the file is for other systems, too.
+        let is_for_windows = |line: &str| {
+            line.trim_start_matches([' ', '-', '"', '\''])
+                .starts_with("${USERPROFILE}")
+        };
+        (matches!(self, Self::DockerDesktop) && subject.source.text.lines().any(is_for_windows))
+            .then(|| {
+                "`${USERPROFILE}` shows that the host has Windows, where each user can write"
+                    .to_owned()
+            })
     }
 
     /// The end of a sentence. `None` if the repository does not show it.

@@ -166,7 +166,7 @@ pub(super) fn report_missing_account(subject: &Subject<'_>, findings: &mut Findi
 /// CF013
 pub(super) fn report_unused_config_map(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for (fault, kind) in faults(subject) {
-        if let WorkloadFault::UnusedConfigMap { name, option } = kind {
+        if let WorkloadFault::UnusedConfigMap { name, option, .. } = kind {
             let message = format!(
                 "no pod mounts the ConfigMap `{name}`: `{option}` and its other options do not reach Flink"
             );

@@ -1,10 +1,12 @@
 //! XF009: a TaskManager or a client has no address of its JobManager, or a wrong one.
 
 use super::{Check, Findings, Rule, Subject, workloads};
+use crate::config::Entry;
 use crate::config::manifest::{
-    AddressMistake, ConfigSource, FaultKind, FlinkProcess, ImageMaker, JobClient, PodFault,
+    AddressMistake, ConfigSource, FaultKind, FlinkProcess, ImageMaker, JobClient, PodFault, Role,
     WorkloadFault, has_underscore, mistake_in_address,
 };
+use crate::config::masters::is_loopback;
 use crate::flink::target::FileRole;
 use crate::report::Severity;
 use crate::words::quoted;
@@ -37,7 +39,7 @@ On Kubernetes, the JobManager must have exactly the name and the port with which
 pods are warnings. If the JobManager has high availability, its TaskManagers need it, too.
 
 In any configuration, the address cannot contain a scheme, a port or an underscore. If fctl sees no container for it,
-that is a warning, and an info for an underscore.
+that is a warning, and an info for an underscore in another name than `..._jobmanager`.
 A TaskManager cannot have `localhost` in `JOB_MANAGER_RPC_ADDRESS`.
 
 A ConfigMap that a TaskManager mounts must have the address itself: the start script cannot write into it.
@@ -50,6 +52,7 @@ later images have their own `rest.address`. The finding is an info if a job of t
 The command can also be in the Dockerfile, or in a script of the project that uses variables only for the class of the job.
 
 `flink run -m HOST:6123` in a manifest or compose file is a warning, too: that port is not the one of the REST API.
+So is `execution.target: local` beside the address of a JobManager on another host.
 
 ## Why it matters
 Without an address, the start script of the image writes the name of the container itself into the configuration. The
@@ -86,6 +89,31 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_containers(subject, findings);
     check_pods(subject, findings);
     check_option(subject, findings);
+    check_local_target(subject, findings);
+}
+
+/// Reports `execution.target: local` in the configuration of a session cluster.
+fn check_local_target(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    let target = subject.config.get("execution.target");
+    let target = target.filter(|entry| entry.text().trim().eq_ignore_ascii_case("local"));
+    let address = subject
+        .config
+        .get("jobmanager.rpc.address")
+        .map(Entry::text);
+    let (Some(entry), Some(address)) = (target, address) else {
+        return;
+    };
+
+    // A client can get the option on purpose, in `FLINK_PROPERTIES` of its own.
+    let mut processes = subject.target.started.processes.iter();
+    let is_for_cluster = processes.any(|process| process.role == Role::JobManager)
+        || !subject.is_embedded && subject.target.started.processes.is_empty();
+    if is_for_cluster && !is_loopback(address.trim()) && address.trim() != "0.0.0.0" {
+        let message = "with this file, `flink run` starts a cluster in its own process: it submits no job to the JobManager, even with `-m`";
+        findings
+            .value(Severity::Warning, entry, message)
+            .help("delete the line, or write `remote`");
+    }
 }
 
 /// Reports a scheme, a port or an underscore in `jobmanager.rpc.address`.
@@ -105,7 +133,12 @@ fn check_option(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
     let severity = match mistake {
         _ if !subject.target.started.processes.is_empty() => Severity::Error,
-        // A script can replace a word such as `master_host`.
+        // A script can replace a word such as `master_host`. `flink_jobmanager` is a real name.
+        AddressMistake::Underscore { ref host }
+            if subject.is_standalone() && host.ends_with("_jobmanager") =>
+        {
+            Severity::Warning
+        }
         AddressMistake::Underscore { .. } if subject.is_standalone() => Severity::Info,
         AddressMistake::Underscore { .. } => return,
         _ => Severity::Warning,

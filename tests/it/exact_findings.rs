@@ -167,7 +167,7 @@ fn no_help_trusts_a_directory_that_a_new_pod_lacks() {
         warning HA030: in Flink 1.18.0 and 1.18.1, a JobManager that has lost its lease never leads again: a short outage of the API server can stop all jobs until you restart it
           upgrade to Flink 1.19 or later; before the change, stop each job with a savepoint outside of the containers, not in the configured directory"#]].assert_eq(&with_spec(&format!("flinkVersion: v1_18\nflinkConfiguration: {{{DIRECTORIES}, {HA}}}\njob: {{upgradeMode: savepoint}}")));
     expect![[r#"
-        warning HA007: `state.checkpoints.dir` is a local directory: a JobManager on another host cannot restore jobs from it
+        warning HA007: `state.checkpoints.dir` is on a `hostPath`: unless the nodes share that directory, a pod on another node cannot restore jobs from it
           use storage that every JobManager can reach, for example `s3://flink/checkpoints` (before the change, stop each job with a savepoint on shared storage, not in the configured directory); if the path is shared (NFS), give --assume-shared; `state.savepoints.dir` needs shared storage, too"#]].assert_eq(&with_spec(&format!(
         "{ON_NODE}\nflinkConfiguration: {{{DIRECTORIES}, {HA}}}\njob: {{upgradeMode: savepoint}}"
     )));

@@ -71,6 +71,7 @@ mod history;
 mod host_names;
 mod hostile;
 mod house;
+mod idle_options;
 mod image_contents;
 mod image_defaults;
 mod image_names;

@@ -10,7 +10,7 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 /// `bin/flink` with the configuration in `directory`.
-fn client(release: &str, directory: &Path) -> Command {
+pub(crate) fn client(release: &str, directory: &Path) -> Command {
     let search_path = std::env::var_os("PATH").expect("a PATH");
     let mut javas = std::env::split_paths(&search_path).map(|directory| directory.join("java"));
     let more = format!("{release}/more");
@@ -19,6 +19,7 @@ fn client(release: &str, directory: &Path) -> Command {
     command
         .args([
             "-Xmx256m",
+            "--add-opens=java.base/java.lang=ALL-UNNAMED",
             "--add-opens=java.base/java.util=ALL-UNNAMED",
             "-XX:TieredStopAtLevel=1",
             "--add-exports=java.base/sun.net.util=ALL-UNNAMED",

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::process::Child;
 use std::time::{Duration, Instant};
 
-const REGISTERED: &str = "Successful registration at resource manager";
+pub(crate) const REGISTERED: &str = "Successful registration at resource manager";
 const UNRESOLVED: &str = "Could not resolve ResourceManager address";
 
 /// Starts a process for which `host` is the loopback address. It logs into the file `class`.
@@ -26,7 +26,7 @@ fn start(release: &str, class: &str, host: &str, home: &Path) -> Child {
         .expect("java starts")
 }
 
-fn wait_for_log(file: &Path, is_complete: impl Fn(&str) -> bool) -> String {
+pub(crate) fn wait_for_log(file: &Path, is_complete: impl Fn(&str) -> bool) -> String {
     let deadline = Instant::now() + Duration::from_secs(120);
     loop {
         let log = fs::read_to_string(file).unwrap_or_default();

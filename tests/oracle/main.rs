@@ -56,6 +56,7 @@ mod shipped;
 mod sql;
 mod starts;
 mod typed;
+mod useless_clusters;
 mod user_jars;
 mod values;
 mod wild;

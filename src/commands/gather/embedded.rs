@@ -56,7 +56,10 @@ pub(super) fn assess(
     let failures = manifest.failures.into_iter();
     let mut reasons: Vec<String> = failures.map(|failure| failure.reason).collect();
     if all.is_empty() && reasons.is_empty() && !file.by_walk {
-        reasons.push("neither this file nor its env_file sets FLINK_PROPERTIES".to_owned());
+        reasons.push(
+            "this file sets no FLINK_PROPERTIES, and its env_file is missing or does not set it"
+                .to_owned(),
+        );
     }
     all.extend(
         reasons

@@ -94,9 +94,13 @@ fn is_confirmed(fault: &WorkloadFault, read_project: impl Fn() -> Option<Arc<Pro
             !shows(&|project| project.may_rename_images() || project.may_tag(image))
         }
         WorkloadFault::ReplacedEntry { .. } => !shows(&Project::may_merge_by_name),
-        WorkloadFault::UnusedConfigMap { name, .. } => {
-            shows(&|project| !project.may_use_config_map(name))
-        }
+        WorkloadFault::UnusedConfigMap {
+            name,
+            has_whole_cluster,
+            ..
+        } => read_project().map_or(*has_whole_cluster, |project| {
+            !project.may_use_config_map(name)
+        }),
         WorkloadFault::MissingConfigMap { wanted, .. } => {
             shows(&|project| !project.may_create_config_map(wanted))
         }

@@ -4,18 +4,12 @@ use super::arguments::Role;
 use super::container_fault::ContainerFault;
 use super::embedded_config::EmbeddedConfig;
 use super::image::{ImageVersion, minor_release};
+use super::important_options::{IMPORTANT_OPTIONS, first_set};
 use super::process::ConfigSource;
 use super::related::config_map_name;
 use super::service::Pod;
 use super::service_fault::VisibleNetwork;
 use super::workload_fault::{PodFault, WorkloadFault};
-
-/// Options without which a cluster loses state, each with its other names.
-const IMPORTANT_OPTIONS: [&[&str]; 3] = [
-    &["high-availability.type", "high-availability"],
-    &["execution.checkpointing.dir", "state.checkpoints.dir"],
-    &["execution.checkpointing.interval"],
-];
 
 /// Reports a ConfigMap with an important option, if the JobManager beside it starts with the file of
 /// its image and lacks that option.
@@ -41,12 +35,12 @@ pub(super) fn unused_config_map(
     let lost = IMPORTANT_OPTIONS
         .into_iter()
         .filter(|names| !names.iter().any(is_set));
-    let mut entries = lost.flatten().filter_map(|key| inner.config.get(key));
-    let entry = entries.find(|entry| !entry.text().trim().eq_ignore_ascii_case("none"))?;
+    let entry = first_set(inner, lost)?;
 
     let fault = WorkloadFault::UnusedConfigMap {
         name: name.name,
         option: entry.key.clone(),
+        has_whole_cluster: network.has_own_task_manager(),
     };
     let place = inner.object.as_ref()?.name.as_ref()?.span;
     Some(ContainerFault::of_workload(fault, place))

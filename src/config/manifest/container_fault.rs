@@ -682,6 +682,8 @@ pub enum PluginFault {
     MovingTag,
     /// The pod has an own image, and the base in the project's Dockerfiles has another version of the jar.
     OtherVersionInBase,
+    /// The jar is a reporter of metrics. Since Flink 1.11, those are in `plugins`.
+    Reporter,
 }
 
 impl ContainerFault {

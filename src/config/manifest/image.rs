@@ -198,7 +198,7 @@ impl NamedVersion<'_> {
             return false;
         };
         let is_flink_1 = major == 1 && minor >= 10;
-        let is_copy_of_flink_2 = program == "flink" && major >= 2;
+        let is_copy_of_flink_2 = (program == "flink" || program.ends_with("pyflink")) && major >= 2;
         let has_form_of_flink = ["scala", "java"].iter().any(|word| tag.contains(word));
 
         // `iceberg-flink-1.3.1` has the version of Iceberg.
@@ -232,9 +232,14 @@ fn versions(name: &str) -> Vec<NamedVersion<'_>> {
             program = word;
         }
 
+        let begins_tag = number.as_ptr() == tag_number.as_ptr();
+        // No Python has the version in `flink-python:1.17.2`.
+        if begins_tag && number.starts_with("1.") && name.contains("flink-python:") {
+            program = "flink";
+        }
+
         let is_other = OTHER_PROGRAMS.contains(&program.to_ascii_lowercase().as_str());
         if minor_release(number).is_some() && !is_other {
-            let begins_tag = number.as_ptr() == tag_number.as_ptr();
             versions.push(NamedVersion {
                 release: number,
                 is_of_flink: program.to_ascii_lowercase().ends_with("flink")
@@ -297,6 +302,8 @@ mod tests {
             ("flink-1.17:1.17.2", "1.17"),
             ("my-flink-1.17:1.0.0", "1.17"),
             ("my-flink:1.17.2", "1.17.2"),
+            ("shop-flink-python:1.17.2", "1.17.2"),
+            ("shop-pyflink:2.2.1", "2.2.1"),
             ("team/flink-kafka:1.19.1-scala_2.12-java17", "1.19.1"),
             ("my-flink:2.0.0-java17", "2.0.0"),
             ("registry.example/flink:2.1.0", "2.1.0"),
@@ -316,6 +323,8 @@ mod tests {
             "flink:${VERSION}",
             "registry.example/flink:latest",
             "my-flink:1.0.0",
+            "flink-python:1.0.0",
+            "flink-python:3.10",
             "team/iceberg-flink-1.4.2",
             "my-flink:v2.1.0",
             "registry.example/flink:1.0.0",

@@ -1,6 +1,7 @@
 //! Gives each process of a file its configuration.
 
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
+use super::important_options::shows_unused_config_map;
 use super::process::{ConfigSource, ImageMaker};
 use super::started::UnconfiguredProcess;
 use crate::config::entries::Entry;
@@ -25,6 +26,9 @@ pub(super) fn link_processes(
             .is_some_and(|name| config_maps.contains_key(name))
     });
 
+    // People show a part of a cluster without its volumes.
+    let may_omit_volumes = !mounts_any && !shows_unused_config_map(manifest);
+
     for found in unconfigured {
         let sets_options = !found.process.properties.is_empty()
             || found.process.image_maker == ImageMaker::Bitnami;
@@ -33,8 +37,7 @@ pub(super) fn link_processes(
         let index = match found.process.config_map() {
             Some(name) if found.process.gets_file() => config_maps.get(name),
             Some(name) => variables.get(name),
-            // People show their files without the volumes.
-            None if has_image_file && !mounts_any && config_maps.len() == 1 => maps.next(),
+            None if has_image_file && may_omit_volumes && config_maps.len() == 1 => maps.next(),
             None => None,
         };
         if let Some(index) = index {

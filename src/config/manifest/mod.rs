@@ -63,6 +63,7 @@ mod image;
 mod image_build;
 mod image_fault;
 mod image_plugins;
+mod important_options;
 mod is_object;
 mod java_agent;
 mod job_fault;

@@ -82,12 +82,7 @@ fn absent_jars(jars: &str, version: &ImageVersion) -> Vec<FaultKind> {
     let plugins = jars.filter(|jar| jar.starts_with("flink-") && !jar.contains(['$', '{']));
     let mut groups: Vec<(Vec<&str>, Vec<AbsentJar>)> = Vec::new();
     for jar in plugins.take(20) {
-        let absent = if version.is_latest() {
-            find_outdated(jar)
-        } else {
-            find_absent(jar, &version.release, &version.image)
-        };
-        let Some(absent) = absent else {
+        let Some(absent) = absent_in_image(jar, version) else {
             continue;
         };
         let has_same_cause = |(_, group): &&mut (Vec<&str>, Vec<AbsentJar>)| {
@@ -121,11 +116,7 @@ pub(super) fn absent_copied_jar(jar: &str, base: &ImageVersion) -> Option<FaultK
         return None;
     }
 
-    let absent = if base.is_latest() {
-        find_outdated(jar)
-    } else {
-        find_absent(jar, &base.release, &base.image)
-    }?;
+    let absent = absent_in_image(jar, base)?;
     Some(FaultKind::AbsentPlugin {
         jar: jar.to_owned(),
         image: base.image.clone(),
@@ -135,10 +126,30 @@ pub(super) fn absent_copied_jar(jar: &str, base: &ImageVersion) -> Option<FaultK
     })
 }
 
+/// `None` if the image has the jar in `opt`.
+fn absent_in_image(jar: &str, image: &ImageVersion) -> Option<AbsentJar> {
+    if jar.starts_with("flink-metrics-") && image.is_published() && image.is_at_least((1, 11)) {
+        Some(AbsentJar {
+            reason: PluginFault::Reporter,
+            image: None,
+            name: None,
+        })
+    } else if image.is_latest() {
+        find_outdated(jar)
+    } else {
+        find_absent(jar, &image.release, &image.image)
+    }
+}
+
 const USE_IMAGE: &str = "use the image";
 
 /// ``use the image `flink:1.15.4`, and write `flink-s3-fs-hadoop-1.15.4.jar` ``
 fn help_text(group: &[AbsentJar]) -> String {
+    if group.iter().any(|jar| jar.reason == PluginFault::Reporter) {
+        return "leave out `flink-metrics-...`: Flink's reporters are already in `plugins`"
+            .to_owned();
+    }
+
     let names: Vec<&str> = group.iter().filter_map(|jar| jar.name.as_deref()).collect();
     let names = names.join("` and `");
     match group.first().and_then(|jar| jar.image.as_ref()) {

@@ -118,7 +118,33 @@ impl<'a> VisibleNetwork<'a> {
     pub(super) fn fault_of_config(&self, inner: &EmbeddedConfig) -> Option<ContainerFault> {
         let object = inner.object.as_deref()?;
         let mut processes = inner.started.processes.iter();
-        processes.find_map(|process| self.fault(object, process, Some(&inner.config)))
+        processes.find_map(|process| {
+            self.fault(object, process, Some(&inner.config))
+                .or_else(|| self.ports_of_lone_job_manager(object, process, &inner.config))
+        })
+    }
+
+    /// Reports missing ports if no TaskManager is visible. They must call the JobManager by its own
+    /// address.
+    fn ports_of_lone_job_manager(
+        &self,
+        object: &Object,
+        process: &FlinkProcess,
+        config: &Config,
+    ) -> Option<ContainerFault> {
+        // An argument with a host replaces the option.
+        let has_task_manager = self.pods().any(|pod| pod.role() == Some(Role::TaskManager));
+        if has_task_manager || process.host.is_some() {
+            return None;
+        }
+
+        let call = read_call(object, process, Some(config)).filter(|call| call.shows_file)?;
+        self.fault_of_call(&call, process).filter(|fault| {
+            matches!(
+                fault.kind,
+                FaultKind::Service(ServiceFault::MissingPorts { .. })
+            )
+        })
     }
 
     /// What is wrong with the Service that a TaskManager calls. `object` has its configuration, or starts
@@ -129,18 +155,16 @@ impl<'a> VisibleNetwork<'a> {
         process: &FlinkProcess,
         config: Option<&Config>,
     ) -> Option<ContainerFault> {
+        if process.role != Role::TaskManager {
+            return None;
+        }
+
         self.other_namespace(object, process, config)
-            .or_else(|| self.fault_of_called_service(object, process, config))
+            .or_else(|| self.fault_of_call(&read_call(object, process, config)?, process))
             .or_else(|| self.dns_of_node(object, process, config))
     }
 
-    fn fault_of_called_service(
-        &self,
-        object: &Object,
-        process: &FlinkProcess,
-        config: Option<&Config>,
-    ) -> Option<ContainerFault> {
-        let call = read_call(object, process, config)?;
+    fn fault_of_call(&self, call: &Call, caller: &FlinkProcess) -> Option<ContainerFault> {
         let job_managers: Vec<&Pod> = self
             .pods()
             .filter(|pod| pod.is_job_manager() && call.service.may_share_namespace(&pod.name))
@@ -153,15 +177,15 @@ impl<'a> VisibleNetwork<'a> {
         let called: Vec<_> = self.services_named(&call.service).collect();
         if called.is_empty() {
             let fault = self
-                .missing_service(&call, &job_managers)
-                .or_else(|| no_service_at_all(&call, process, &job_managers))?;
+                .missing_service(call, &job_managers)
+                .or_else(|| no_service_at_all(call, caller, &job_managers))?;
             return Some(fault_at(fault, call.address.span));
         }
 
         // One of several Services with the name can be the right one.
         let mut first_fault = None;
         for (file, service) in called {
-            let fault = self.service_fault(&call, file, service, &job_managers)?;
+            let fault = self.service_fault(call, file, service, &job_managers)?;
             let is_in_config = matches!(fault, ServiceFault::RandomBlobPort { .. });
             let place = if file.is_some() || is_in_config {
                 call.address.span
@@ -440,12 +464,11 @@ fn service_text(file: Option<&str>, service: &Service) -> String {
     format!("`{}`{place}", service.name.name)
 }
 
-/// True for a TaskManager in a pod that finds its JobManager by `jobmanager.rpc.address`.
+/// True for a process in a pod whose cluster finds its JobManager by `jobmanager.rpc.address`.
 fn calls_address(object: &Object, process: &FlinkProcess, config: Option<&Config>) -> bool {
     let is_known = process.service.is_none() && process.image_maker != ImageMaker::Bitnami;
     let has_ha = |key: &str| option(process, config, key).is_some_and(|mode| !is_off(&mode.text));
-    process.role == Role::TaskManager
-        && is_known
+    is_known
         && !object.kind.starts_with("Flink")
         && !has_ha("high-availability")
         && !has_ha("high-availability.type")
@@ -466,7 +489,7 @@ fn called_address(
     Some(address)
 }
 
-/// `None` if the process is no TaskManager, or if the address does not decide what it calls.
+/// `None` if the address does not decide what the TaskManagers call.
 fn read_call(object: &Object, process: &FlinkProcess, config: Option<&Config>) -> Option<Call> {
     if process.uses_host_network || !calls_address(object, process, config) {
         return None;

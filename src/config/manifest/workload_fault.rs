@@ -47,8 +47,12 @@ pub enum WorkloadFault {
     /// A `subPath` is none of the `items` of its volume.
     UnlistedSubPath { sub_path: String },
     /// No pod uses a ConfigMap, so the JobManager lacks `option`. The caller checks the rest of the
-    /// project.
-    UnusedConfigMap { name: String, option: String },
+    /// project, unless there is none and the file has the whole cluster.
+    UnusedConfigMap {
+        name: String,
+        option: String,
+        has_whole_cluster: bool,
+    },
     /// The images of JobManager and TaskManager have different Flink versions.
     OtherVersion {
         job_manager: String,
