@@ -41,9 +41,15 @@ fn mysql_logins(text: &str) -> impl Iterator<Item = Span> {
     let ends = text.match_indices('@').map(|(at, _)| at);
     ends.filter(is_before_server).map(move |end| {
         let before = text[searched..end].trim_end_matches(|c: char| !c.is_whitespace());
-        let start = searched + before.len();
+        let word_start = searched + before.len();
         searched = end;
-        Span::new(start, end)
+
+        // The name in `NAME=user:password` is no secret.
+        let (with_user, _) = text[word_start..end].split_once(':').unwrap_or_default();
+        Span::new(
+            word_start + with_user.rfind('=').map_or(0, |sign| sign + 1),
+            end,
+        )
     })
 }
 

@@ -83,6 +83,15 @@ fn harmless_variables_are_shown() {
 }
 
 #[test]
+fn the_name_before_a_login_is_shown() {
+    let report = compose_report("\n    - DATABASE=root:a=h7kq2@tcp(db)/orders");
+    assert!(
+        report.contains("DATABASE=******") && !report.contains("h7kq2"),
+        "{report}"
+    );
+}
+
+#[test]
 fn an_empty_secret_does_not_hide_the_next_variable() {
     let report = compose_report("\n    - TOKEN=\n    - ZONE=north");
     assert!(report.contains("ZONE=north"), "{report}");
