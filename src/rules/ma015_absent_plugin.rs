@@ -16,7 +16,7 @@ ends with the Flink version, patch release included. `flink:latest` has no jar o
 reporters (`flink-metrics-...`) are in `plugins`, so the start script does not find them in `opt`.
 
 If a compose file builds its image `FROM flink`, the variable can also be an `ENV`, and the rule checks the jars that `cp` and
-`mv` take out of `opt`. A value in an `env_file` is not checked.
+`mv` take out of `opt`. A value in an `env_file` is not checked, and neither is one with a jar that a volume brings.
 For a pod with another image, the base of the repository's Dockerfiles counts, if they agree on one with the minor version of the jars.
 
 ## Why it matters

@@ -144,6 +144,11 @@ fn reporters_are_not_in_opt() {
         "already in `plugins`",
     );
 
+    let mounted = cluster(&format!(
+        "{variable}\n    volumes: ['./jars:/opt/flink/opt']"
+    ));
+    assert_finding("MA015", &[("compose.yaml", &mounted)], "");
+
     let old = cluster(variable).replace("1.20.1", "1.10.3");
     assert_finding("MA015", &[("compose.yaml", &old)], "");
 }

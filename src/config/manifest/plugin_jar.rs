@@ -28,6 +28,21 @@ pub(super) fn absent_plugins(container: &FlinkContainer) -> Vec<ContainerFault> 
     let Some(variable) = container.variable(PLUGINS_VARIABLE) else {
         return Vec::new();
     };
+    // A volume can add jars to those of the image.
+    let adds_jar = |jar: &str| {
+        container
+            .volume_at(&format!("/opt/flink/opt/{jar}"))
+            .is_some()
+    };
+    if variable
+        .value
+        .split([';', ' ', '\n'])
+        .take(20)
+        .any(adds_jar)
+    {
+        return Vec::new();
+    }
+
     let kinds = match (container.image_maker, &container.image_version) {
         (ImageMaker::Flink, Some(version)) => absent_jars(&variable.value, version),
         (ImageMaker::Other, None) if !container.is_service() => {
