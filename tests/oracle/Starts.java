@@ -34,6 +34,7 @@ public final class Starts {
         {BOTH, RUNTIME + "entrypoint.ClusterEntrypointUtils", "configureUncaughtExceptionHandler"},
         {BOTH, RUNTIME + "metrics.MetricRegistryConfiguration", "fromConfiguration"},
         {BOTH, RUNTIME + "jobmanager.HighAvailabilityMode", "fromConfig"},
+        {"JobManager", OPTIONS + "ClusterOptions", "isReactiveModeEnabled"},
         {"JobManager", RUNTIME + "rest.RestServerEndpointConfiguration", "fromConfiguration"},
         {"JobManager", RUNTIME + "rest.handler.RestHandlerConfiguration", "fromConfiguration"},
         {"JobManager", RUNTIME + "resourcemanager.ResourceManagerRuntimeServicesConfiguration", "fromConfiguration"},
