@@ -27,7 +27,7 @@ only an info: people keep these examples as patterns. A directory such as `s3://
 in a named file, and an info in a search.
 
 In a FlinkDeployment, the rule reports `${NAME}` and `$(NAME)` only if a pod template has a variable with this name, and
-the file has at most 256 KiB.
+the file has at most 256 KiB. A `${NAME}` in the value of a variable shows that the file is a template, as for Flux.
 
 ## Why it matters
 Flink has no variables in its configuration. It uses the text as it is, for example as a host name or a directory.
@@ -64,15 +64,18 @@ fn check_pod_variables(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         .flink_deployment()
         .is_some_and(|object| !object.is_in_template);
     let has_variables = || subject.written().any(|entry| entry.text().contains('$'));
-    let may_be_replaced = || contains_any(text, &["envsubst", "FLINK_CONF_DIR"]);
+    // Kubernetes does not replace `${NAME}` in the value of a variable, so the file is a template.
+    let is_templated = |line: &str| {
+        !line.trim_start().starts_with('#')
+            && contains_any(line, &["value: ${", "value: \"${", "value: '${"])
+    };
+    let may_be_replaced =
+        || contains_any(text, &["envsubst", "FLINK_CONF_DIR"]) || text.lines().any(is_templated);
     if !is_plain || text.len() > MOST_BYTES || !has_variables() || may_be_replaced() {
         return;
     }
 
-    let names = text
-        .lines()
-        .filter_map(|line| line.trim().strip_prefix("- name: "));
-    let names: HashSet<&str> = names.map(|name| name.trim_matches(['"', '\''])).collect();
+    let names: HashSet<&str> = text.lines().filter_map(name_of_item).collect();
     let uses_pod_variable = |value: &str| {
         let mut variables = value
             .split('$')
@@ -111,6 +114,17 @@ fn check_pod_variables(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         .help(format!(
             "{help}; or replace the variable before `kubectl apply`, and check that result"
         ));
+}
+
+/// `X` for `- name: X` and `- {name: X, value: y}`.
+fn name_of_item(line: &str) -> Option<&str> {
+    let item = line.trim_start().strip_prefix('-')?;
+    let name = item.trim_start_matches([' ', '{']).strip_prefix("name: ")?;
+    Some(
+        name.split([',', '}', '#'])
+            .next()?
+            .trim_matches([' ', '"', '\'']),
+    )
 }
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {

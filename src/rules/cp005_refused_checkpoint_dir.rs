@@ -1,6 +1,7 @@
 //! CP005: a directory for checkpoints or savepoints that Flink does not accept.
 
 use super::keys::{shared_directory, storage_hint_text};
+use super::unusable_storage::UnusableStorage;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::config::placeholder::has_placeholder;
@@ -19,6 +20,9 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 The directories for checkpoints and for savepoints: each needs a scheme and a path below the root. Also whether there
 is a directory at all, if Flink is to write checkpoints to files.
+
+`file://data/flink` lacks a slash, and Flink refuses it. These are warnings: a scheme such as `http`, `gcs` or `minio`, and the port
+of the NameNode's web page after `hdfs://`. Such a directory for savepoints is always a warning, because only savepoints fail.
 
 It is an info if the file turns no checkpoints on, and the repository gives it to Apache Beam.
 A missing directory is not reported for a file that only an SQL client gets, because its cluster can have one.
@@ -55,6 +59,14 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             findings
                 .value(Severity::Error, entry, message)
                 .help("write a scheme and a path, for example `hdfs:///flink/checkpoints`, `s3://bucket/checkpoints` or `file:///mnt/checkpoints`");
+        } else if let Some(storage) = UnusableStorage::of(&entry.text()) {
+            let (severity, effect) = if names == CHECKPOINTS {
+                (storage.severity, "every job that takes checkpoints fails")
+            } else {
+                (Severity::Warning, "savepoints fail there")
+            };
+            let message = format!("`{}` {}: {effect}", entry.key, storage.problem);
+            findings.value(severity, entry, message).help(storage.help);
         }
     }
 

@@ -1,6 +1,7 @@
 //! HA007: HA data or checkpoints are on a local disk.
 
 use super::keys::{STOP_JOBS_FIRST, shared_directory, storage_hint_text};
+use super::unusable_storage::UnusableStorage;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::config::manifest::{Disk, path_of_file_uri};
@@ -347,7 +348,9 @@ fn has_job_manager_container(subject: &Subject<'_>) -> bool {
 fn local_reason(subject: &Subject<'_>, entry: &Entry) -> Option<LocalReason> {
     let text = entry.text();
     let path = Path::parse(&text).ok()?;
-    if has_placeholder(&text) || super::ha008_malformed_storage_dir::problem(&text).is_some() {
+    let is_malformed = super::ha008_malformed_storage_dir::problem(&text).is_some()
+        || UnusableStorage::of(&text).is_some();
+    if has_placeholder(&text) || is_malformed {
         return None;
     }
 

@@ -1,6 +1,7 @@
 //! HA008: `high-availability.storageDir` is not a valid location for its scheme.
 
 use super::keys::{STOP_JOBS_FIRST, may_use_presto};
+use super::unusable_storage::UnusableStorage;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::java;
 use crate::config::placeholder::has_placeholder;
@@ -17,6 +18,8 @@ pub(super) static RULE: Rule = Rule {
 The form of `high-availability.storageDir`. The rule reports values that `org.apache.flink.core.fs.Path` refuses, a
 scheme inside the path, a host after only one slash, a missing bucket, a port that is not a number, and Windows paths.
 Presto's plugin accepts `s3:///path`, so the rule is silent about that if the file names this plugin.
+
+It also reports `file://data/flink`, a scheme such as `http` or `gcs`, and the port of the NameNode's web page, as CP005 does.
 
 ## Why it matters
 With some of these values, the process does not start. With the others it starts, but writes to an unexpected place:
@@ -68,6 +71,14 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         findings
             .value(Severity::Error, entry, format!("`high-availability.storageDir` is malformed: {reason}"))
             .help(format!("write hdfs://nameservice/path, hdfs:///path (Hadoop's default file system) or s3://bucket/path{caution}"));
+    } else if let Some(storage) = UnusableStorage::of(&text) {
+        let message = format!(
+            "`{}` {}: the JobManager does not start",
+            entry.key, storage.problem
+        );
+        findings
+            .value(storage.severity, entry, message)
+            .help(storage.help);
     }
 }
 

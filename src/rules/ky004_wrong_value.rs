@@ -2,6 +2,7 @@
 
 use super::ky004_limits::{MILLIS, beyond_type, check_heartbeats, reader_of_ports};
 use super::ky004_other_unit::{advice_for_unit, takes_millis};
+use super::ky004_reactive_mode::check_reactive_mode;
 use super::ky004_segment_sizes::check_segment_sizes;
 use super::ky004_state_backend::{check_cache_ratios, is_read_for_each_job};
 use super::ky004_texts::{TEXT_DURATIONS, is_text_of_jobs, own_example};
@@ -36,7 +37,8 @@ Options of named things (`metrics.reporter.NAME.interval`, `external-resource.NA
 parameters of a reporter in `config.yaml`, a number or a truth value is reported, because Flink 1.19 to 2.0 passes only
 texts to reporters.
 
-Numbers that are too small for an option are reported, too: no slots, a negative size.
+Numbers that are too small for an option are reported, too: no slots, a negative size. So is `scheduler-mode: reactive`
+for a container with a session cluster, or in a FlinkDeployment in the native mode.
 
 It is an error if Flink reads the value for the configured HA mode or restart strategy, at every start of a process
 (memory, heartbeats, slots, network), or for every job (checkpoints, parallelism, state backend). It is info if nothing reads the
@@ -134,6 +136,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         check_heartbeats(subject, findings);
         check_segment_sizes(subject, findings);
         check_cache_ratios(subject, findings);
+        check_reactive_mode(subject, findings);
     }
 }
 

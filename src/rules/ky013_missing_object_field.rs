@@ -21,8 +21,9 @@ In `podTemplate`, each container needs an `image`, except for `flink-main-contai
 
 A ConfigMap with the configuration needs each key that a volume lists as one of its `items`. A key is easily lost: if a
 file in the ConfigMap is indented too far, it becomes a part of the file above it. The same goes for the other ConfigMaps
-that a pod of Flink mounts, unless a script of the project adds the key with `--from-file`. A `subPath` must be a key of
-the ConfigMap, or one of the volume's `items`: Kubernetes mounts an empty directory for any other.
+that a pod of Flink mounts, unless a script of the project adds the key with kubectl. A `subPath` must be a key of
+the ConfigMap, or one of the volume's `items`: Kubernetes mounts an empty directory for any other. A variable needs the key
+in its `configMapKeyRef`. A ConfigMap at the path of Flink's configuration file needs a `subPath`.
 
 It is a warning if a pod mounts its configuration from a ConfigMap that nothing in the project creates, while one with
 another name stands beside it.

@@ -1,5 +1,6 @@
 //! KY015: a JVM flag with which the JVM does not start, or that it ignores.
 
+use super::ky015_heap_flags::{check_heap_flags, has_invalid_heap_size};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::config::placeholder::has_placeholder;
@@ -19,6 +20,8 @@ The JVM flags in `env.java.opts` and its variants for JobManager and TaskManager
 
 - Flags that no Java version accepts: a heap size such as `4gb`, or two garbage collectors. Flink adds the flags for one
   process to those for all.
+- `-Xmx` below the heap that Flink calculates, or `-Xms` above it. Flink sets both flags to that size, and Java refuses to
+  start with more than its maximum. This is a warning unless a container shows all options of the process.
 - Flags that the Java version does not know. The tag of the container image names the Java version. For another file,
   the finding is an error only if all Java versions that the Flink version supports refuse the flag, and otherwise info.
 
@@ -52,6 +55,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     if let Some(entry) = general {
         check_flags(subject, findings, entry, &[], failure);
     }
+
+    check_heap_flags(subject, findings);
 
     // Flink adds the flags of one process to those of all.
     let inherited: &[&str] = if is_general_valid {
@@ -96,8 +101,8 @@ fn check_flags(
         findings
             .value(Severity::Error, entry, format!("{reason}: {failure}"))
             .help("remove what is wrong: Flink itself sets the sizes of the JVM, and Java uses G1");
-    } else if let Some(flag) = flags.iter().find(|flag| is_cut_off(flag)) {
-        report_cut_off(subject, findings, entry, flag, failure);
+    } else if let Some(flag) = cut_off_flag(&flags) {
+        report_cut_off(subject, findings, entry, &flag, failure);
     } else {
         report_unknown(subject, findings, entry, &flags, failure);
     }
@@ -156,19 +161,6 @@ fn invalid_reason(flags: &[&str], version: Version) -> Option<String> {
             "{} select different garbage collectors",
             listed_flags(&collectors)
         )
-    })
-}
-
-/// True for `-Xmx4gb` and `-Xmx2.5g`. Java accepts a whole number with one letter.
-fn has_invalid_heap_size(flag: &str) -> bool {
-    let mut sizes = ["-Xmx", "-Xms"]
-        .iter()
-        .filter_map(|front| flag.strip_prefix(front));
-    sizes.next().is_some_and(|size| {
-        let number = size
-            .strip_suffix(|c: char| "kKmMgGtT".contains(c))
-            .unwrap_or(size);
-        number.is_empty() || !number.bytes().all(|byte| byte.is_ascii_digit())
     })
 }
 
@@ -258,14 +250,22 @@ fn is_unknown(flag: &str, java: u32) -> bool {
     is_for_newer_java(flag) && java == 8 || flag == "-d64" && java > 8
 }
 
-/// True for `--add-opens=java.base/java.lang`, without the module that may use the package.
-fn is_cut_off(flag: &str) -> bool {
-    let mut packages = ["--add-opens=", "--add-exports="]
-        .iter()
-        .filter_map(|front| flag.strip_prefix(front));
-    packages
-        .next()
-        .is_some_and(|package| !package.contains('='))
+/// The first flag such as `--add-opens=java.base/java.lang`, without the module that may use the
+/// package. A blank can stand for the first `=`.
+fn cut_off_flag(flags: &[&str]) -> Option<String> {
+    const NAMES: [&str; 2] = ["--add-opens", "--add-exports"];
+
+    let joined = flags.iter().find(|flag| {
+        let (name, package) = flag.split_once('=').unwrap_or_default();
+        NAMES.contains(&name) && !package.contains('=')
+    });
+    let apart = flags.windows(2).find(|pair| {
+        let is_package = pair[1].contains('/') && !pair[1].contains('=');
+        NAMES.contains(&pair[0]) && is_package
+    });
+    joined
+        .map(|flag| (*flag).to_owned())
+        .or_else(|| Some(apart?.join(" ")))
 }
 
 /// True for flags that Java has since version 9, such as `--add-opens` in Flink's own file.

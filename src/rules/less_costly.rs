@@ -4,7 +4,7 @@
 use super::ky006_example_secrets::is_compose_file;
 use super::subject::Subject;
 use crate::config::Entry;
-use crate::config::manifest::{FaultKind, FlinkProcess, Object};
+use crate::config::manifest::{FaultKind, FlinkProcess, Object, Role};
 use crate::config::masters::is_loopback;
 use crate::flink::ha::HaMode;
 use crate::flink::options;
@@ -242,7 +242,16 @@ fn is_written(subject: &Subject<'_>, finding: &Diagnostic) -> bool {
     let mut directories = [options::CHECKPOINTS, options::SAVEPOINTS].into_iter();
     let is_for_state =
         directories.any(|names| subject.set(names).is_some_and(|entry| entry.key == key));
+    // An application is one job, and its directory for checkpoints is only for that job.
+    let mut processes = subject.target.started.processes.iter();
+    let is_for_application = processes.any(|process| process.role == Role::Application)
+        && subject
+            .set(options::CHECKPOINTS)
+            .is_some_and(|entry| entry.key == key)
+        && !subject.target.started.has_jobs_without_checkpoints;
+
     !is_for_state
+        || is_for_application
         || subject.settings.checkpointing.is_on
         || subject.target.started.has_checkpointing_job
 }

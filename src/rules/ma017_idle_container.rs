@@ -33,7 +33,8 @@ The commands of containers with an image of the Flink project, and of services w
 - `apt-get` in the `command` of a compose file. From Flink 1.13 on, the start script runs each command as the user `flink`.
   From 2.2 on, an `entrypoint` has that user, too, unless the service sets `user`.
 - `chown` for a named volume in such a command. The rule is silent if another service or a script can change the volume's owner.
-- `standalone-job` in a compose file, if the service mounts nothing into `usrlib` or `lib`, and names no jar.
+- `standalone-job`, if the container mounts nothing into `usrlib` or `lib`, and names no jar. For a pod, this is a warning.
+- `sql-gateway.sh` in a compose file, without `sql-gateway.endpoint.rest.address`. Tried with Flink 1.17, 1.18 and 2.3.
 - A directory beside a compose file that is mounted at `/opt/flink/lib`, and has jars, but none of Flink's own, or that the
   Git repository does not have. The rule is silent if a script can copy Flink's jars there. It is also silent if `.gitignore`
   hides jars, unless the scripts only download named jars into the directory.
@@ -69,8 +70,20 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
 
+        // A patch, or the user of a chart, can give a pod another image.
+        let is_pod_without_jar =
+            fault.kind == FaultKind::NoJobJar && subject.target.object.is_some();
+        if is_pod_without_jar && subject.source.is_rendered() {
+            continue;
+        }
+
+        let severity = if is_pod_without_jar {
+            Severity::Warning
+        } else {
+            severity_of(&fault.kind)
+        };
         findings
-            .at(severity_of(&fault.kind), fault.place, message)
+            .at(severity, fault.place, message)
             .help(help)
             .also(fault.other_places.iter().copied(), label);
     }
@@ -97,6 +110,11 @@ fn texts_of(kind: &FaultKind) -> Option<(String, &str, &'static str)> {
             "this service has no command: the image prints how it is used, and exits".to_owned(),
             "add `command: jobmanager` to the JobManager, and `command: taskmanager` to each TaskManager",
             "the same here",
+        ),
+        FaultKind::GatewayWithoutAddress => (
+            "the SQL gateway has no `sql-gateway.endpoint.rest.address`: it exits at once".to_owned(),
+            "add `-Dsql-gateway.endpoint.rest.address=0.0.0.0` to the command",
+            "the same command",
         ),
         FaultKind::NoJobJar => (
             "`standalone-job` finds no job, because this container has no jar in /opt/flink/usrlib: the JobManager exits".to_owned(),

@@ -29,6 +29,7 @@ Compose files that start Flink:
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a file beside or above it can use
   the names of other files.
+- Services wait for each other in `depends_on`.
 - A variable is written as for Spring or a shell, such as `${PORT:8081}`, or has a blank in front of its `=`.
 - `container_name` is set for a service with several containers, or for two services. If a script or a page asks for several
   TaskManagers with `--scale`, the finding is a warning.
@@ -224,10 +225,12 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             format!("{key} stands twice in the same map: Docker Compose refuses the file"),
             "merge both into one, or delete one of them".to_owned(),
         ),
+        Refusal::Cycle { service } => (
+            format!("through this entry, {service} waits for itself: Docker Compose refuses the file"),
+            "remove one `depends_on` entry of this cycle; a JobManager need not wait for TaskManagers".to_owned(),
+        ),
         Refusal::SharedName { name } => (
-            format!(
-                "several containers would have the name {name}: Docker Compose refuses the file"
-            ),
+            format!("several containers would have the name {name}: Docker Compose refuses the file"),
             "delete `container_name`: the containers get names of their own".to_owned(),
         ),
         Refusal::ScaledName { script } => (
@@ -239,8 +242,7 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             "commit the file unless it has secrets, or describe it in the README; or remove it from `env_file`".to_owned(),
         ),
         Refusal::BlankBehindName => (
-            "a blank stands in front of the `=`: Docker Compose 5 refuses the file"
-                .to_owned(),
+            "a blank stands in front of the `=`: Docker Compose 5 refuses the file".to_owned(),
             "remove the blanks around the `=`".to_owned(),
         ),
         Refusal::ForeignSyntax { name } => (

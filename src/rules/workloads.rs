@@ -111,9 +111,14 @@ pub(super) fn report_missing_files(subject: &Subject<'_>, findings: &mut Finding
             Some((
                 fault,
                 message,
-                "add this file to the ConfigMap, or correct the name",
+                "add this key to the ConfigMap, or correct the name",
             ))
         }
+        WorkloadFault::DirectoryAsConfig { file } => Some((
+            fault,
+            format!("without `subPath`, Kubernetes mounts a directory in the place of {file}: Flink cannot read its options"),
+            "add `subPath` with the key of this file in the ConfigMap",
+        )),
         WorkloadFault::UnlistedSubPath { sub_path } => {
             let message = format!("the `items` of the volume have no path `{sub_path}`: {EMPTY}");
             Some((

@@ -4,7 +4,7 @@ use super::{Check, Findings, Rule, Subject, workloads};
 use crate::config::Entry;
 use crate::config::manifest::{
     AddressMistake, ConfigSource, FaultKind, FlinkProcess, ImageMaker, JobClient, PodFault, Role,
-    WorkloadFault, has_underscore, mistake_in_address,
+    TargetMistake, WorkloadFault, has_underscore, mistake_in_address,
 };
 use crate::config::masters::is_loopback;
 use crate::flink::target::FileRole;
@@ -51,8 +51,9 @@ configuration file, no `rest.address` and no argument such as `-m`. `jobmanager.
 later images have their own `rest.address`. The finding is an info if a job of the repository can name its cluster itself.
 The command can also be in the Dockerfile, or in a script of the project that uses variables only for the class of the job.
 
-`flink run -m HOST:6123` in a manifest or compose file is a warning, too: that port is not the one of the REST API.
-So is `execution.target: local` beside the address of a JobManager on another host.
+A wrong address after `flink run -m` is a warning, too: one without a port, or with 6123. In a compose file, the rule also reports
+`localhost` in another container, a name of the JobManager that no service has, and a port of the host.
+Another warning is for `execution.target: local` beside the address of a JobManager on another host.
 
 ## Why it matters
 Without an address, the start script of the image writes the name of the container itself into the configuration. The
@@ -333,12 +334,16 @@ fn check_config_map(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
 fn check_clients(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
-        if fault.kind == FaultKind::ClientAtRpcPort {
-            let message = "`flink run` needs the JobManager's REST API, and 6123 is its port for TaskManagers: it submits no job";
+        if let FaultKind::ClientTarget(mistake) = &fault.kind {
+            let (problem, help) = target_texts(mistake);
             findings
-                .at(Severity::Warning, fault.place, message)
+                .at(
+                    Severity::Warning,
+                    fault.place,
+                    format!("{problem}: it submits no job"),
+                )
                 .also(fault.other_places.iter().copied(), "the same here")
-                .help("write the port of `rest.port`, which is 8081 unless you set it");
+                .help(help);
         }
 
         let FaultKind::ClientWithoutAddress {
@@ -372,5 +377,42 @@ fn check_clients(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .key("rest.address")
             .also(fault.other_places.iter().copied(), "the same here")
             .help(help);
+    }
+}
+
+/// What is wrong with the address after `-m`, and the help.
+fn target_texts(mistake: &TargetMistake) -> (String, String) {
+    const WRITE_PORT: &str = "write the port of `rest.port`, which is 8081 unless you set it";
+
+    let write_service = |service: &str| {
+        format!(
+            "write {service} as the host after `-m`, with the port of its container, usually 8081{}",
+            rename_hint(service)
+        )
+    };
+    match mistake {
+        TargetMistake::NoPort => (
+            "`flink run` refuses an address without a port after `-m`".to_owned(),
+            WRITE_PORT.to_owned(),
+        ),
+        TargetMistake::RpcPort => (
+            "`flink run` needs the JobManager's REST API, and 6123 is its port for TaskManagers"
+                .to_owned(),
+            WRITE_PORT.to_owned(),
+        ),
+        TargetMistake::OtherPort(port) => (
+            format!(
+                "`flink run` calls port {port}, at which the JobManager's container has no REST API"
+            ),
+            "write 8081; containers do not use the ports of the host".to_owned(),
+        ),
+        TargetMistake::OwnContainer { service } => (
+            "`flink run` calls localhost, and so misses the JobManager's container".to_owned(),
+            write_service(service),
+        ),
+        TargetMistake::UnknownHost { name, service } => (
+            format!("`flink run` calls {name}, but no service has this name"),
+            write_service(service),
+        ),
     }
 }

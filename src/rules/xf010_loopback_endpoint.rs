@@ -1,12 +1,13 @@
 //! XF010: Flink looks for S3 at the wrong host.
 
 use super::keys::may_use_presto;
+use super::xf010_minio::check_minio;
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
-use crate::config::manifest::FaultKind;
 use crate::config::masters::is_loopback;
 use crate::flink::options::{STORAGE_DIR, recovery_directories};
 use crate::flink::path::Path;
+use crate::flink::s3::endpoint_host;
 use crate::flink::target::Completeness;
 use crate::report::Severity;
 
@@ -23,6 +24,10 @@ second container.
 
 If a compose file keeps checkpoints or HA data on MinIO, the rule also reports a missing `s3.endpoint`, and a missing
 `s3.path.style.access`. It is silent if the service can get options from `core-site.xml` or another file that fctl does not read.
+Outside of compose files, it reports the missing path-style access for a host such as `minio` or `minio.storage.svc`.
+
+If the endpoint is a service of the compose file that starts MinIO, the rule compares both. It reports the port of the console or of
+the host, HTTPS without a certificate, and a wrong password of the root user. Flink uses HTTPS for an endpoint without a scheme.
 
 In each configuration, the rule reports a directory such as `s3://minio:9000/flink`, which has a server in place of the bucket.
 It also reports `s3:///flink`, which has no bucket, and `s3://my_flink`, whose bucket is not a host name. Presto's plugin can use
@@ -51,7 +56,7 @@ s3.path.style.access: true
 ```
 
 ## Flink versions
-All.",
+All. The mistakes with MinIO were tried with Hadoop's plugin of 1.13 and 2.3, and Presto's of 2.3.",
     check: Check::Config(check),
 };
 
@@ -63,35 +68,10 @@ const ENDPOINTS: [&str; 4] = [
 ];
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    check_missing_options(subject, findings);
+    check_minio(subject, findings);
     check_buckets(subject, findings);
     check_bucket_names(subject, findings);
     check_loopback(subject, findings);
-}
-
-fn check_missing_options(subject: &Subject<'_>, findings: &mut Findings<'_>) {
-    for fault in &subject.target.started.faults {
-        let (key, message, help) = match &fault.kind {
-            FaultKind::NoS3Endpoint { option } => (
-                option.as_str(),
-                "no option names the MinIO server: Flink looks for this bucket at Amazon"
-                    .to_owned(),
-                "add the option s3.endpoint with the address of MinIO, and turn on s3.path.style.access; Flink also needs MinIO's keys and a plugin such as flink-s3-fs-presto",
-            ),
-            FaultKind::NoPathStyle { host } => (
-                ENDPOINTS[0],
-                format!(
-                    "without path-style access, Flink calls the unknown host {host}: it cannot reach the store"
-                ),
-                "set `s3.path.style.access: true`",
-            ),
-            _ => continue,
-        };
-        findings
-            .at(Severity::Warning, fault.place, message)
-            .key(key)
-            .help(help);
-    }
 }
 
 /// Reports the first directory whose bucket has a port.
@@ -191,7 +171,7 @@ fn check_loopback(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 
     let mut entries = ENDPOINTS.iter().filter_map(|key| subject.config.get(key));
-    let Some(entry) = entries.find(|entry| is_loopback(host_of(&entry.text()))) else {
+    let Some(entry) = entries.find(|entry| is_loopback(endpoint_host(&entry.text()))) else {
         return;
     };
     let message = format!(
@@ -201,12 +181,4 @@ fn check_loopback(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     findings
         .value(Severity::Warning, entry, message)
         .help("use the name of the store's service as the host, such as minio; for a store elsewhere, use an address that the container can reach");
-}
-
-/// `localhost` for `http://localhost:9000/`.
-fn host_of(endpoint: &str) -> &str {
-    let address = endpoint
-        .split_once("://")
-        .map_or(endpoint, |(_, rest)| rest);
-    address.trim().split([':', '/']).next().unwrap_or("")
 }

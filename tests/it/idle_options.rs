@@ -22,18 +22,18 @@ fn report(name: &str, text: &str) -> String {
 }
 
 #[track_caller]
-fn assert_reported(name: &str, text: &str, expected: &str) {
+pub(crate) fn assert_reported(name: &str, text: &str, expected: &str) {
     let found = report(name, text);
     assert!(found.contains(expected), "{text}\n{found}");
 }
 
 #[track_caller]
-fn assert_silent(name: &str, text: &str, unwanted: &str) {
+pub(crate) fn assert_silent(name: &str, text: &str, unwanted: &str) {
     let found = report(name, text);
     assert!(!found.contains(unwanted), "{text}\n{found}");
 }
 
-fn pod(role: &str, fields: &str) -> String {
+pub(crate) fn pod(role: &str, fields: &str) -> String {
     format!(
         "---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {role}, namespace: shop}}\nspec:\n  \
          selector: {{matchLabels: {{app: {role}}}}}\n  template:\n    metadata: {{labels: {{app: {role}}}}}\n    \
@@ -41,13 +41,13 @@ fn pod(role: &str, fields: &str) -> String {
     )
 }
 
-fn pod_with_options(role: &str, options: &str) -> String {
+pub(crate) fn pod_with_options(role: &str, options: &str) -> String {
     let fields =
         format!("image: 'flink:1.20.1', env: [{{name: FLINK_PROPERTIES, value: \"{options}\"}}]");
     pod(role, &fields)
 }
 
-fn deployment(options: &str, rest: &str) -> String {
+pub(crate) fn deployment(options: &str, rest: &str) -> String {
     format!(
         "apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nmetadata: {{name: wren}}\nspec:\n  \
          image: flink:1.20.1\n  flinkVersion: v1_20\n  serviceAccount: flink\n  flinkConfiguration:\n    {options}\n  {rest}\n"

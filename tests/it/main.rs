@@ -177,6 +177,7 @@ mod workloads;
 mod written;
 mod wrong_keys;
 mod wrong_shapes;
+mod wrong_values;
 mod yaml_peer;
 mod yarn;
 mod yarn_attempts;

@@ -49,6 +49,7 @@ mod plugins;
 mod quotes;
 mod random;
 mod refusals;
+mod refused_values;
 mod reports;
 mod results;
 mod s3;

@@ -11,7 +11,7 @@ use std::path::Path;
 use std::process::{Child, Command};
 
 const RELEASES: [&str; 2] = ["1.12.5", "2.3.0"];
-const JOB_MANAGER: &str = "runtime.entrypoint.StandaloneSessionClusterEntrypoint";
+pub(crate) const JOB_MANAGER: &str = "runtime.entrypoint.StandaloneSessionClusterEntrypoint";
 const TASK_MANAGER: &str = "runtime.taskexecutor.TaskManagerRunner";
 
 /// A process that ends with the test.
@@ -24,7 +24,7 @@ impl Drop for Running {
 }
 
 /// Writes a configuration with further options, and returns the port of the REST API.
-fn configure(release: &str, home: &Path, options: &str) -> u16 {
+pub(crate) fn configure(release: &str, home: &Path, options: &str) -> u16 {
     let socket = TcpListener::bind("127.0.0.1:0").expect("a port");
     let port = socket.local_addr().expect("an address").port();
     prepare(release, home);

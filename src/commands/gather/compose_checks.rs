@@ -28,7 +28,7 @@ use super::own_start::own_start_fault;
 use super::project_files::root_above;
 use super::readers::find_service;
 use super::replaced_script::add_replaced_scripts;
-use super::s3_server::missing_s3_option;
+use super::s3_server::s3_fault;
 use super::scaled_service::scaling_fault;
 use super::service_directories::{is_for_podman, unwritable_directories};
 use super::service_file::ServiceFile;
@@ -40,8 +40,8 @@ use super::unstartable_script::unstartable_script;
 use crate::config::NoteKind;
 use crate::config::manifest::{
     ConfigSource, ContainerFault, DerivedImage, EmbeddedConfig, FaultKind, Form, ImageFault,
-    ImageMaker, JAVA_TMP, JobFault, Manifest, Refusal, Role, contains_any, equivalent_options,
-    file_name, merge_same,
+    ImageMaker, JAVA_TMP, JobFault, Manifest, Refusal, Role, TargetMistake, contains_any,
+    equivalent_options, file_name, merge_same,
 };
 use crate::flink::Version;
 use crate::flink::options::INTERVAL;
@@ -261,14 +261,21 @@ const fn can_be_overridden(kind: &FaultKind) -> bool {
         FaultKind::NoAddress { service: Some(_) }
             | FaultKind::RefusedFile(
                 Refusal::WrongType { .. }
+                    | Refusal::Cycle { .. }
                     | Refusal::TestWithoutKind
                     | Refusal::WrongValue { .. }
                     | Refusal::MissingEnvFile { .. }
                     | Refusal::SharedPort { .. }
                     | Refusal::ScaledName { .. },
             )
+            | FaultKind::ClientTarget(
+                TargetMistake::OtherPort(_)
+                    | TargetMistake::OwnContainer { .. }
+                    | TargetMistake::UnknownHost { .. },
+            )
             | FaultKind::NameOnHost { .. }
             | FaultKind::NoJobJar
+            | FaultKind::GatewayWithoutAddress
             | FaultKind::NeedsRoot { .. }
             | FaultKind::UnreadAddress
             | FaultKind::JobManagerAsEntrypoint
@@ -446,7 +453,7 @@ fn add_storage_faults(file: &ConfigFile, inner: &mut EmbeddedConfig) {
 
     let (containers, config) = ([container.as_ref()], &inner.config);
     let faults = &mut inner.started.faults;
-    faults.extend(missing_s3_option(&containers, config, &file.bounds));
+    faults.extend(s3_fault(&containers, config, &file.bounds));
     // The manifest has the faults of a process that the start script starts directly, unless the
     // image is a variable.
     let mut words = container.variables.command.iter();

@@ -31,7 +31,7 @@ pub(super) fn is_based_on_flink(file: &ConfigFile, service: &str, fault: &FaultK
         | FaultKind::UnknownHost { .. } => {
             return derived.is_some_and(DerivedImage::keeps_address);
         }
-        FaultKind::ClientWithoutInterval { .. } => {
+        FaultKind::ClientWithoutInterval { .. } | FaultKind::GatewayWithoutAddress => {
             return derived.is_some_and(DerivedImage::keeps_configuration);
         }
         FaultKind::NothingRuns { command, .. } if command.is_empty() => {

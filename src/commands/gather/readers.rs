@@ -7,7 +7,7 @@ use super::embedded_version::{LATEST_IMAGE, NAME_A_VERSION};
 use super::files_around::may_be_merged;
 use super::mount_advice::{how_to_rename_text, how_to_use_text};
 use super::one_sided_file::one_sided_option;
-use super::s3_server::missing_s3_option;
+use super::s3_server::s3_fault;
 use super::service_directories::{unshared_directory, unwritable_directories};
 use super::start_directories::unwritable_start_directories;
 use super::unknown_host::unknown_host;
@@ -160,7 +160,7 @@ impl FileReaders {
         faults.extend(unwritable_directories(&containers, config, bounds));
         faults.extend(unwritable_start_directories(&containers, config, bounds));
         faults.extend(unshared_directory(&containers, config, bounds));
-        faults.extend(missing_s3_option(&containers, config, bounds));
+        faults.extend(s3_fault(&containers, config, bounds));
         faults.extend(one_sided_option(&containers, config, bounds));
         faults.extend(self.shared_address(config, target.version));
         let mut callers = self

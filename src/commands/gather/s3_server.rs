@@ -1,13 +1,15 @@
-//! Finds services of a compose file that keep their state on MinIO, but lack an option for it.
+//! Finds services of a compose file that lack an option for MinIO, or have a wrong one.
 
 use super::containers::{DescribedContainer, read_text};
 use super::files_around::may_be_merged;
 use crate::config::manifest::{
-    ContainerFault, DIRECTORY_OPTIONS, DerivedImage, FaultKind, HA_DIRECTORY, contains_any,
+    ContainerFault, DIRECTORY_OPTIONS, DerivedImage, FaultKind, HA_DIRECTORY, MinioServer, S3Fault,
+    contains_any,
 };
+use crate::config::placeholder::has_placeholder;
 use crate::config::yaml::document::{Part, documents};
-use crate::config::{Config, Entry};
-use crate::flink::path::Path;
+use crate::config::{Config, Entry, Span};
+use crate::flink::s3::{endpoint_host, plain_bucket};
 use crate::io::Bounds;
 
 /// Texts with which a compose file or a Dockerfile can give Hadoop options that fctl does not read.
@@ -29,36 +31,89 @@ struct ServiceTexts {
     has_optional_minio: bool,
 }
 
-/// Reports a directory on S3 that the JobManager among the containers cannot reach.
-pub(super) fn missing_s3_option(
+/// Reports why the JobManager among the containers cannot use MinIO.
+pub(super) fn s3_fault(
     containers: &[&DescribedContainer],
     config: &Config,
     bounds: &Bounds,
 ) -> Option<ContainerFault> {
+    let job_manager = containers.iter().find(|c| c.starts_job_manager())?;
+    let (fault, place) = wrong_option(job_manager, config, bounds)
+        .or_else(|| missing_option(job_manager, config, bounds))?;
+
+    let is_sure = !place.is_empty() && !may_be_merged(&job_manager.path, bounds);
+    is_sure.then(|| ContainerFault::new(FaultKind::S3(fault), place))
+}
+
+/// Compares the options with the service that the endpoint names.
+fn wrong_option(
+    job_manager: &DescribedContainer,
+    config: &Config,
+    bounds: &Bounds,
+) -> Option<(S3Fault, Span)> {
+    config.get(ENDPOINT_TEXTS[0])?;
+    let compose_text = read_text(&job_manager.path)?;
+    // `FLINK_PROPERTIES` can replace the value of a mounted file.
+    let literal = |key: &str| {
+        let entry = config.get(key)?;
+        let value = entry.text().trim().trim_matches(['"', '\'']).to_owned();
+        let is_replaced = compose_text.contains(key) && !compose_text.contains(&value);
+        (!is_replaced && !value.contains(['$', '{', '<', '@'])).then_some((entry, value))
+    };
+
+    let (endpoint, address) = literal(ENDPOINT_TEXTS[0])?;
+    let server = MinioServer::named(endpoint_host(&address), &compose_text)?;
+    let port = address
+        .trim_end_matches('/')
+        .rsplit(':')
+        .next()?
+        .parse()
+        .ok();
+    if let Some(right) = server
+        .port
+        .filter(|right| port.is_some_and(|p: u16| p != *right))
+    {
+        return Some((S3Fault::WrongPort { right }, endpoint.value_span));
+    }
+
+    let keeps_https = || ServiceTexts::read(job_manager, bounds).is_some_and(|t| !t.names_ssl());
+    let uses_https = address.starts_with("https://") || !address.contains("://") && keeps_https();
+    if uses_https && !server.may_have_certificate {
+        return Some((S3Fault::NeedsHttp, endpoint.value_span));
+    }
+
+    let root = server.root_login?;
+    let (_, user) = literal("s3.access-key")?;
+    let (secret, password) = literal("s3.secret-key")?;
+    let option = secret.key.clone();
+    // Flink cuts a value at `#`, which CF005 reports. A script can replace `CHANGE_ME`.
+    let is_placeholder = |text: &str| {
+        has_placeholder(text) || text.chars().all(|c| c.is_ascii_uppercase() || c == '_')
+    };
+    let can_compare =
+        !root.value().contains('#') && !is_placeholder(&password) && !is_placeholder(root.value());
+    (can_compare && user == root.name && password != root.value())
+        .then_some((S3Fault::WrongPassword { option }, secret.key_span))
+}
+
+/// Finds a directory on S3 for which the JobManager lacks an option.
+fn missing_option(
+    job_manager: &DescribedContainer,
+    config: &Config,
+    bounds: &Bounds,
+) -> Option<(S3Fault, Span)> {
     let mut keys = DIRECTORY_OPTIONS.into_iter().chain([HA_DIRECTORY]);
     let (entry, bucket) = keys.find_map(|key| {
         let entry = config.get(key)?;
-        Some((entry, bucket_of(entry)?))
+        Some((entry, plain_bucket(&entry.text())?))
     })?;
-    let job_manager = containers.iter().find(|c| c.starts_job_manager())?;
     let texts = ServiceTexts::read(job_manager, bounds)?;
 
     let endpoint = ENDPOINT_TEXTS[..2].iter().find_map(|key| config.get(key));
-    let (kind, place) = match endpoint {
+    Some(match endpoint {
         Some(endpoint) => (texts.no_path_style(endpoint, &bucket)?, endpoint.value_span),
         None => (texts.no_endpoint(entry)?, entry.value_span),
-    };
-    let is_sure = !place.is_empty() && !may_be_merged(&job_manager.path, bounds);
-    is_sure.then(|| ContainerFault::new(kind, place))
-}
-
-/// `None` for another storage, and for a name that is no part of a host name.
-fn bucket_of(entry: &Entry) -> Option<String> {
-    let path = Path::parse(entry.text().trim()).ok()?;
-    let is_s3 = ["s3", "s3a", "s3p"].contains(&path.scheme?.as_str());
-    let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-    path.authority
-        .filter(|bucket| is_s3 && bucket.len() > 2 && bucket.chars().all(is_plain))
+    })
 }
 
 impl ServiceTexts {
@@ -91,34 +146,35 @@ impl ServiceTexts {
         })
     }
 
-    fn no_endpoint(&self, directory: &Entry) -> Option<FaultKind> {
+    /// True if an option can turn HTTPS off, such as `s3.connection.ssl.enabled`.
+    fn names_ssl(&self) -> bool {
+        let texts = [&self.description, &self.configuration];
+        texts
+            .iter()
+            .any(|text| contains_any(text, &["ssl.enabled", "ssl-enabled"]))
+    }
+
+    fn no_endpoint(&self, directory: &Entry) -> Option<S3Fault> {
         let uses_minio = contains_any(&self.description, &["minio/minio", "/minio:", "minioadmin"])
             && !self.has_optional_minio
             || self.configuration.contains("minioadmin");
         let names_server = contains_any(&self.description, &ENDPOINT_TEXTS)
             || self.configuration.contains("endpoint");
-        (uses_minio && !names_server).then(|| FaultKind::NoS3Endpoint {
+        (uses_minio && !names_server).then(|| S3Fault::NoEndpoint {
             option: directory.key.clone(),
         })
     }
 
-    fn no_path_style(&self, endpoint: &Entry, bucket: &str) -> Option<FaultKind> {
+    fn no_path_style(&self, endpoint: &Entry, bucket: &str) -> Option<S3Fault> {
         let address = endpoint.text();
-        let server = address
-            .rsplit("://")
-            .next()?
-            .rsplit('@')
-            .next()?
-            .split([':', '/'])
-            .next()?
-            .trim();
+        let server = endpoint_host(&address);
         let host = format!("{bucket}.{server}");
 
         let is_service = server.contains("minio") && !server.contains(['.', '$']);
         let is_reached = contains_any(&self.description, &PATH_STYLE_TEXTS)
             || self.description.contains(&format!(".{server}"))
             || self.configuration.contains("style");
-        (is_service && !is_reached).then_some(FaultKind::NoPathStyle { host })
+        (is_service && !is_reached).then_some(S3Fault::NoPathStyle { host })
     }
 }
 

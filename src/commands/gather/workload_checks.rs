@@ -290,14 +290,19 @@ impl Project {
         self.files.iter().map(|(_, text)| text.as_str())
     }
 
-    /// True if a command that creates a ConfigMap names the key, or takes a whole directory.
+    /// True if a command that fills a ConfigMap names the key, or takes a whole directory.
     fn may_add_key(&self, key: &str) -> bool {
         let sources = self
             .texts()
             .flat_map(|text| text.split("--from-file").skip(1));
         let mut paths =
             sources.filter_map(|rest| rest.trim_start_matches('=').split_whitespace().next());
+        let sets_values = |text: &str| {
+            text.contains("--from-env-file")
+                || text.contains(key) && contains_any(text, &["--from-literal", "kubectl patch"])
+        };
         paths.any(|path| path.contains(key) || path.contains('$') || !file_name(path).contains('.'))
+            || self.texts().any(sets_values)
     }
 
     /// True if a file with `{{` has the ConfigMap with this key. fctl reads no objects from such a file.

@@ -4,7 +4,6 @@ use super::called_script::{commands_of, file_name};
 use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::{ContainerVariable, FlinkContainer};
-use super::image::minor_release;
 use super::names::PROPERTIES;
 use super::submission::{JobClient, SubmitCommand, simple_commands};
 use super::template::contains_any;
@@ -110,7 +109,7 @@ pub fn plain_client(command: &[String]) -> Option<JobClient> {
 }
 
 /// Removes the words in which a variable only chooses a job: the list of a loop, and the class
-/// behind `-c`.
+/// behind `-c`. Also removes `-m` behind a jar, which the job gets instead of the client.
 fn without_job_names(mut words: Vec<String>) -> Vec<String> {
     if words.first().is_some_and(|word| word == "for") {
         return Vec::new();
@@ -124,6 +123,17 @@ fn without_job_names(mut words: Vec<String>) -> Vec<String> {
     {
         words.remove(flag + 1);
     }
+
+    if let Some(run) = words.iter().position(|word| word == "run")
+        && let Some(flag) = words.iter().position(|word| word == "-m")
+        && let Some(between) = words.get(run..flag)
+        && between.iter().any(|word| word.ends_with(".jar"))
+        && between
+            .iter()
+            .all(|word| !word.starts_with('-') || ["-c", "-d"].contains(&word.as_str()))
+    {
+        words.remove(flag);
+    }
     words
 }
 
@@ -134,31 +144,6 @@ fn can_give_address(word: &str) -> bool {
 
     !word.starts_with("-Dsql-gateway.")
         && (is_other_script || names_target || contains_any(word, &CONFIGURING_TEXTS))
-}
-
-/// Reports `flink run -m jobmanager:6123`. The client needs the port of the REST API.
-pub(super) fn client_at_rpc_port(container: &FlinkContainer) -> Option<ContainerFault> {
-    let words = command_words(container);
-    let start = words.windows(2).position(is_flink_run)?;
-
-    // The arguments behind the jar belong to the job.
-    let options: Vec<&str> = words[start..]
-        .iter()
-        .copied()
-        .take_while(|word| !word.contains(".jar"))
-        .collect();
-    let has_rpc_port =
-        |pair: &[&str]| ["-m", "--jobmanager"].contains(&pair[0]) && pair[1].ends_with(":6123");
-    // Before Flink 1.5, that port was right.
-    let mut releases = container.image_version.iter().map(|image| &image.release);
-    let is_old = releases.any(|release| minor_release(release).is_some_and(|r| r < (1, 5)));
-
-    // With a target, the client ignores `-m` (`GenericCLI`).
-    let has_target =
-        |word: &&str| ["-t", "-e", "--target"].contains(word) || word.starts_with("--target=");
-
-    (options.windows(2).any(has_rpc_port) && !is_old && !options.iter().any(has_target))
-        .then(|| ContainerFault::new(FaultKind::ClientAtRpcPort, container.start_place()))
 }
 
 /// The words of a command, also those inside of a line for a shell. A line that only prints is left

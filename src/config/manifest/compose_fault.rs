@@ -45,6 +45,8 @@ pub enum Refusal {
     BlankBehindName,
     /// The variable with this name is written as for Spring or a shell: `${PORT:8081}`.
     ForeignSyntax { name: String },
+    /// The `depends_on` of this service leads back to it.
+    Cycle { service: String },
     /// Several containers would have this name.
     SharedName { name: String },
     /// The file `script` scales a service that has `container_name`.

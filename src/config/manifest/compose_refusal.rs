@@ -5,6 +5,7 @@ use super::compose_schema::{schema_refusal, top_level_flink_service};
 use super::compose_variables::{blank_behind_name, foreign_syntax};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::container_start::ROLES;
+use super::dependency_cycle::dependency_cycle;
 use super::image::known_text;
 use super::service_command::{command_line, started_role};
 use super::workload::list;
@@ -43,6 +44,7 @@ pub(super) fn find_refusals(root: Part<'_>) -> Vec<ContainerFault> {
         refusals.extend(variables.min_by_key(|(_, place)| place.start));
         refusals.extend(blank_behind_name(services));
         refusals.extend(undefined_names(root, services));
+        refusals.extend(dependency_cycle(&dependencies(services)));
         refusals.extend(shared_name(services));
         refusals.extend(shared_port(services));
     }
@@ -143,6 +145,13 @@ fn undefined_names(root: Part<'_>, services: Part<'_>) -> Vec<(Refusal, Span)> {
         Some((refusal, missing.part.span()))
     });
     refusals.take(MOST_NAMES).collect()
+}
+
+/// Each service without a profile, with the entries of its `depends_on`.
+fn dependencies(services: Part<'_>) -> Vec<(&str, Vec<Part<'_>>)> {
+    active(services)
+        .filter_map(|(name, service)| Some((name.text()?, names(service, "depends_on").collect())))
+        .collect()
 }
 
 /// The first `container_name` of a service with several containers, or of a second service.

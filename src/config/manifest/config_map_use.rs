@@ -25,7 +25,7 @@ pub(super) struct ConfigMapKeys {
 pub(super) struct NeededKey {
     config_map: String,
     key: PlacedText,
-    /// True for one of the `items` of a volume, false for a `subPath`.
+    /// True for one of the `items` of a volume and for a variable, false for a `subPath`.
     is_item: bool,
 }
 
@@ -76,12 +76,32 @@ pub(super) fn config_volume(pod: Part<'_>) -> Option<Part<'_>> {
     config_map_mounts(pod).find_map(|(mount, volume)| (mount.id() == wanted.id()).then_some(volume))
 }
 
-/// The keys that the volumes and mounts of a pod name. The `items` of the volume with Flink's
-/// configuration are left out: they are reported at the ConfigMap.
+/// The keys in `configMapKeyRef`. Without one of them, the kubelet does not create the container.
+fn keys_of_variables(pod: Part<'_>) -> impl Iterator<Item = NeededKey> {
+    let variables = all_containers(pod).flat_map(|container| list(container, "env"));
+    variables.filter_map(|variable| {
+        let reference = variable.at(&["valueFrom", "configMapKeyRef"])?;
+        let is_optional = reference
+            .get("optional")
+            .is_some_and(|flag| flag.text() != Some("false"));
+        // A key of this kind is often in capital letters, which mark a placeholder elsewhere.
+        let key = PlacedText::of(reference.get("key")?).filter(|key| {
+            !is_optional && !key.text.is_empty() && !key.text.contains(['$', '{', '<'])
+        })?;
+        Some(NeededKey {
+            config_map: literal(reference.get("name")?)?.text,
+            key,
+            is_item: true,
+        })
+    })
+}
+
+/// The keys that the variables, volumes and mounts of a pod name. The `items` of the volume with
+/// Flink's configuration are left out: they are reported at the ConfigMap.
 pub(super) fn needed_keys(pod: Part<'_>) -> Vec<NeededKey> {
     let config_volume_id = config_volume(pod).map(Part::id);
 
-    let mut needed: Vec<NeededKey> = Vec::new();
+    let mut needed: Vec<NeededKey> = keys_of_variables(pod).take(MOST_KEYS).collect();
     for (mount, volume) in config_map_mounts(pod) {
         let Some(config_map) = volume.get("name").and_then(literal) else {
             continue;
@@ -129,5 +149,21 @@ pub(super) fn unlisted_sub_path(pod: Part<'_>) -> Option<ContainerFault> {
             sub_path: sub_path.text.clone(),
         };
         is_unlisted.then(|| ContainerFault::of_workload(fault, sub_path.span))
+    })
+}
+
+/// Reports a whole ConfigMap that is mounted at the place of Flink's configuration file.
+pub(super) fn directory_as_config(pod: Part<'_>) -> Option<ContainerFault> {
+    config_map_mounts(pod).find_map(|(mount, _)| {
+        let path = literal(mount.get("mountPath")?)?;
+        let file = path.text.strip_prefix("/opt/flink/conf/")?;
+        let has_sub_path = ["subPath", "subPathExpr"]
+            .iter()
+            .any(|key| mount.get(key).is_some());
+
+        (["config.yaml", "flink-conf.yaml"].contains(&file) && !has_sub_path).then(|| {
+            let file = file.to_owned();
+            ContainerFault::of_workload(WorkloadFault::DirectoryAsConfig { file }, path.span)
+        })
     })
 }

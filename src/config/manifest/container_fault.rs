@@ -1,5 +1,6 @@
 //! What can be wrong with a container, apart from its configuration.
 
+use super::call_fault::{S3Fault, TargetMistake};
 use super::compose_fault::{Refusal, SplitMistake};
 use super::image_fault::{ImageFault, NeighbourFault, StepFault};
 use super::job_fault::{EarlyTimeout, JobCheck, JobFault, JobNeed};
@@ -258,8 +259,9 @@ pub enum FaultKind {
         script: String,
         source: String,
     },
-    /// A client of Flink sends its requests to the JobManager's port for RPC.
-    ClientAtRpcPort,
+    ClientTarget(TargetMistake),
+    /// A container starts the SQL gateway without `sql-gateway.endpoint.rest.address`.
+    GatewayWithoutAddress,
     /// The file `script` gives `flink run` a file with Python in the place of a jar.
     PythonAsJar {
         script: String,
@@ -524,14 +526,7 @@ pub enum FaultKind {
     ClientWithoutInterval {
         client: String,
     },
-    /// A directory is on MinIO, and no option names the server.
-    NoS3Endpoint {
-        option: String,
-    },
-    /// The endpoint is MinIO, and Flink calls this host, whose name begins with the bucket.
-    NoPathStyle {
-        host: String,
-    },
+    S3(S3Fault),
     /// A TaskManager in the network of the host calls the service with this name.
     NameOnHost {
         name: String,

@@ -4,7 +4,8 @@
 //! compares with it.
 
 use super::bitnami_image::{moved_image, role_as_command};
-use super::client_address::{client_at_rpc_port, clients_without_address};
+use super::client_address::clients_without_address;
+use super::client_target::{malformed_target, missed_job_manager};
 use super::compose_fault::Refusal;
 use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_directories::unshared_directory;
@@ -33,6 +34,7 @@ use super::published_images::unpublished_tag;
 use super::root_command::command_for_root;
 use super::secret_variable::SecretVariable;
 use super::small_limit::{small_limit, small_limit_of_own_image};
+use super::sql_gateway::gateway_without_address;
 use super::started::count_task_managers;
 use super::template::is_about_flink;
 use super::unreached_job_manager::unreached_job_manager;
@@ -118,6 +120,7 @@ fn find_faults(manifest: &Manifest, containers: &FlinkContainers) -> Vec<Contain
         .into_iter()
         .partition(|fault| matches!(fault.kind, FaultKind::UncheckedClient { .. }));
     faults.extend(clients);
+    faults.extend(missed_job_manager(&all, containers));
     faults.extend(unshared_directory(&all));
     faults.extend(option_in_wrong_container(&all));
     faults.extend(strategy_of_task_manager(&all));
@@ -188,7 +191,8 @@ fn faults_of_container(
     faults.extend(missing_program(container));
     faults.extend(missing_agent(configured));
     faults.extend(old_file_in_command(container));
-    faults.extend(client_at_rpc_port(container));
+    faults.extend(malformed_target(container));
+    faults.extend(gateway_without_address(container));
     faults.extend(lost_argument(container));
     faults.extend(option_without_flag(configured));
     faults.extend(colon_in_command(container));

@@ -255,16 +255,16 @@ pub(super) fn old_file_in_command(container: &FlinkContainer) -> Option<Containe
         .then(|| ContainerFault::new(FaultKind::OldFileInCommand, line.span))
 }
 
-/// The images have no job on their class path, so a service must mount its jar or name it.
+/// The images have no job on their class path, so a container must mount its jar or name it.
 fn job_without_jar(container: &FlinkContainer) -> Option<FaultKind> {
     let process = container.process.as_ref()?;
-    let is_checked = container.is_service()
-        && !container.is_built
+    let is_checked = !container.is_built
         && process.role == Role::Application
         && !process.is_prepared
         && !process.is_sample
         && !container.has_other_config
-        && !container.has_unseen_variables;
+        && !container.has_unseen_variables
+        && process.shows_arguments;
 
     let arguments = container.arguments.iter().map(|word| &word.text);
     let values = container.variables.iter().map(|variable| &variable.value);

@@ -1,7 +1,7 @@
 //! What a container with an image of Flink says besides its configuration.
 
 use super::compose_file::{ComposeFile, ServiceNetworks};
-use super::config_map_use::unlisted_sub_path;
+use super::config_map_use::{directory_as_config, unlisted_sub_path};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::container_user::{ContainerUser, has_hook_as_root, may_run_commands_as_root};
 use super::empty_lib::empty_lib;
@@ -316,11 +316,10 @@ impl FlinkContainers {
         };
         let has_flink = list(pod, "containers").any(|c| container_image_maker(c).is_some());
         if has_flink && self.has_room() && !object.is_in_template {
-            let refusals = workload_refusals(&object.kind, part);
-            self.workload_faults.extend(refusals);
-            self.workload_faults.extend(unlisted_sub_path(pod));
-            self.workload_faults
-                .extend(list(pod, "containers").find_map(unpullable_image));
+            let faults = &mut self.workload_faults;
+            faults.extend(workload_refusals(&object.kind, part));
+            faults.extend(unlisted_sub_path(pod).or_else(|| directory_as_config(pod)));
+            faults.extend(list(pod, "containers").find_map(unpullable_image));
         }
 
         for container in list(pod, "containers") {

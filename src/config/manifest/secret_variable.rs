@@ -21,26 +21,48 @@ impl SecretVariable {
     }
 
     /// `None` for another name, and for a value that a person chose or that is filled in later.
-    pub(super) fn of(name: &str, value: &str) -> Option<Self> {
-        const ENDINGS: [&str; 6] = ["KEY", "PASS", "PASSWORD", "PWD", "SECRET", "TOKEN"];
+    pub fn of(name: &str, written: &str) -> Option<Self> {
+        let value = default_of_variable(written).unwrap_or(written);
+        let secret = password_of_url(value).or_else(|| is_secret_name(name).then_some(value))?;
 
-        // `TOKEN_ADDRESS` is only about a secret, and the id of an access key is useless alone.
-        let upper = name.to_ascii_uppercase();
-        let is_id = upper.ends_with("ACCESS_KEY") && !upper.contains("SECRET");
-        // Flink's file system for Azure reads `AZURE_STORAGE_KEY`.
-        let has_name = (is_sensitive(name) || name == "AZURE_STORAGE_KEY")
-            && !is_id
-            && ENDINGS.iter().any(|end| upper.ends_with(end));
         let is_real =
-            looks_generated(value) && !value.starts_with("ENC(") && !value.contains("EXAMPLE");
-
-        (has_name && is_real).then(|| Self::new(name, value))
+            looks_generated(secret) && !secret.starts_with("ENC(") && !secret.contains("EXAMPLE");
+        is_real.then(|| Self::new(name, secret))
     }
 
     /// Only for comparisons. No output may contain the value.
     pub fn value(&self) -> &str {
         &self.value
     }
+}
+
+fn is_secret_name(name: &str) -> bool {
+    const ENDINGS: [&str; 6] = ["KEY", "PASS", "PASSWORD", "PWD", "SECRET", "TOKEN"];
+
+    // `TOKEN_ADDRESS` is only about a secret, and the id of an access key is useless alone.
+    let upper = name.to_ascii_uppercase();
+    let is_id = upper.ends_with("ACCESS_KEY") && !upper.contains("SECRET");
+    // Flink's file system for Azure reads `AZURE_STORAGE_KEY`.
+    (is_sensitive(name) || name == "AZURE_STORAGE_KEY")
+        && !is_id
+        && ENDINGS.iter().any(|end| upper.ends_with(end))
+}
+
+/// `text` for `${NAME:-text}`.
+fn default_of_variable(value: &str) -> Option<&str> {
+    let inside = value.strip_prefix("${")?.strip_suffix('}')?;
+    Some(inside.split_once(":-")?.1)
+}
+
+/// `password` for `mongodb://user:password@db.example.com`. A host without a dot is a container
+/// beside Flink.
+fn password_of_url(value: &str) -> Option<&str> {
+    let (_, rest) = value
+        .split_once("://")
+        .filter(|_| !value.contains(char::is_whitespace))?;
+    let (login, server) = rest.split('/').next()?.rsplit_once('@')?;
+    let (_, password) = login.split_once(':')?;
+    server.contains('.').then_some(password)
 }
 
 impl fmt::Debug for SecretVariable {

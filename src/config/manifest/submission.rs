@@ -22,6 +22,9 @@ const PREFIXES: [&str; 12] = [
 /// Programs that take one argument, and run the rest.
 const WRAPPERS: [&str; 2] = ["gosu", "timeout"];
 
+/// Flags of `flink run` that take no value.
+const SWITCHES: [&str; 5] = ["--allowNonRestoredState", "--detached", "-d", "-n", "-sae"];
+
 /// The program that submits a job.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum JobClient {
@@ -128,7 +131,6 @@ impl SubmitCommand {
 
     /// The word that `flink run` opens as a jar. `None` behind a flag that can change this.
     fn opened_file(&self) -> Option<&str> {
-        const SWITCHES: [&str; 5] = ["--allowNonRestoredState", "--detached", "-d", "-n", "-sae"];
         const WITH_VALUE: [&str; 6] = [
             "--fromSavepoint",
             "--jobmanager",
@@ -149,6 +151,25 @@ impl SubmitCommand {
             }
         }
         None
+    }
+
+    /// The value of `-m`, if `flink run` surely reads and uses it.
+    pub(super) fn job_manager_address(&self) -> Option<&str> {
+        if self.client != JobClient::Run || self.arguments.iter().any(|word| is_target_flag(word)) {
+            return None;
+        }
+
+        // The first word that is neither a flag nor its value is the jar.
+        let mut words = self.arguments.iter().skip(1).map(String::as_str);
+        loop {
+            let flag = words.next().filter(|word| word.starts_with('-'))?;
+            if ["-m", "--jobmanager"].contains(&flag) {
+                return words.next();
+            }
+            if !SWITCHES.contains(&flag) && !flag.contains('=') {
+                words.next();
+            }
+        }
     }
 
     /// False if an argument can choose another cluster than that of the JobManager with these names.
@@ -223,6 +244,11 @@ impl SubmitCommand {
             JobClient::Gateway => None,
         }
     }
+}
+
+/// With such a flag, the client ignores `-m` (`GenericCLI`).
+pub(super) fn is_target_flag(word: &str) -> bool {
+    ["-t", "-e", "--target"].contains(&word) || word.starts_with("--target=")
 }
 
 /// True for `docker exec CONTAINER python job.py` with one of these containers.

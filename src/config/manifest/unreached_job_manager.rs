@@ -122,7 +122,7 @@ fn uses_written_address(container: &FlinkContainer) -> bool {
 
 /// True for a name that Docker makes from that of a service, such as `shop-jobmanager-1` or
 /// `shop_jobmanager`, and for one that can be a host. MA001 reports `localhost`.
-fn may_lead_to(name: &str, job_manager: &FlinkContainer) -> bool {
+pub(super) fn may_lead_to(name: &str, job_manager: &FlinkContainer) -> bool {
     let is_plain = name
         .chars()
         .all(|c| c.is_ascii_alphanumeric() || "-_".contains(c));

@@ -46,6 +46,8 @@ pub enum WorkloadFault {
     },
     /// A `subPath` is none of the `items` of its volume.
     UnlistedSubPath { sub_path: String },
+    /// A ConfigMap is mounted at the path of this file, without `subPath`.
+    DirectoryAsConfig { file: String },
     /// No pod uses a ConfigMap, so the JobManager lacks `option`. The caller checks the rest of the
     /// project, unless there is none and the file has the whole cluster.
     UnusedConfigMap {

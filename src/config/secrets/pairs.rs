@@ -3,6 +3,7 @@
 //! The search reads lines, so that it also works for templates and comments.
 
 use super::find::{end_of_argument, mask_spans, merged};
+use super::generated::looks_generated;
 use super::likely::{QUOTES, first_word, is_likely_secret};
 use super::names::HIDDEN;
 use crate::config::source::{Span, line_spans};
@@ -27,6 +28,7 @@ pub fn likely_secrets(text: &str) -> Vec<Span> {
     }
 
     places.extend(mysql_logins(text));
+    places.extend(line_spans(text).filter_map(|line| random_comment(text, line)));
     merged(places)
 }
 
@@ -34,23 +36,30 @@ pub fn likely_secrets(text: &str) -> Vec<Span> {
 fn mysql_logins(text: &str) -> impl Iterator<Item = Span> {
     let mut searched = 0;
     let is_before_server = |at: &usize| {
-        ["@tcp(", "@unix("]
+        ["@tcp(", "@unix(", "@("]
             .iter()
             .any(|start| text[*at..].starts_with(start))
     };
     let ends = text.match_indices('@').map(|(at, _)| at);
-    ends.filter(is_before_server).map(move |end| {
+    ends.filter(is_before_server).filter_map(move |end| {
         let before = text[searched..end].trim_end_matches(|c: char| !c.is_whitespace());
         let word_start = searched + before.len();
         searched = end;
 
         // The name in `NAME=user:password` is no secret.
         let (with_user, _) = text[word_start..end].split_once(':').unwrap_or_default();
-        Span::new(
-            word_start + with_user.rfind('=').map_or(0, |sign| sign + 1),
-            end,
-        )
+        let start = word_start + with_user.rfind('=').map_or(0, |sign| sign + 1);
+        // A shell also has `@(`, in patterns.
+        (!with_user.is_empty() || !text[end..].starts_with("@(")).then(|| Span::new(start, end))
     })
+}
+
+/// The place of a random word that is a whole comment. People keep old keys in this way.
+fn random_comment(text: &str, line: Span) -> Option<Span> {
+    let written = text[line.start..line.end].trim_end();
+    let word = written.trim_start().strip_prefix('#')?.trim_start();
+    let end = line.start + written.len();
+    (looks_generated(word) && !word.contains(':')).then(|| Span::new(end - word.len(), end))
 }
 
 /// Splits a place into its lines, so that a finding inside of it keeps its line number.

@@ -11,8 +11,10 @@
 
 mod address;
 mod keys;
+mod names;
 
 pub use address::Address;
+pub use names::{endpoint_host, plain_bucket};
 
 use crate::config::Config;
 use crate::config::hadoop_xml::HadoopConf;

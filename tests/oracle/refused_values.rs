@@ -1,0 +1,104 @@
+//! Values of the right type that a real process refuses.
+
+use crate::clients::client;
+use crate::scratch;
+use crate::useless_clusters::{JOB_MANAGER, configure};
+use crate::user_jars::process;
+use std::process::{Command, Output, Stdio};
+
+fn printed(output: &Output) -> String {
+    String::from_utf8_lossy(&[&output.stdout[..], &output.stderr].concat()).into_owned()
+}
+
+/// KY004 and HA008
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn a_session_cluster_exits_with_these_options() {
+    const WITH_HA: &str = "high-availability: zookeeper\nhigh-availability.zookeeper.quorum: 127.0.0.1:1\nhigh-availability.storageDir";
+
+    for release in ["1.13.6", "2.3.0"] {
+        for (options, expected) in [
+            (
+                "scheduler-mode: reactive".to_owned(),
+                "only supported by standalone application",
+            ),
+            (
+                format!("{WITH_HA}: file://opt/state"),
+                "local file path with authority",
+            ),
+            (format!("{WITH_HA}: gcs://shop/state"), "scheme 'gcs'"),
+        ] {
+            let home = scratch();
+            configure(release, home.path(), &options);
+            let output = process(release, JOB_MANAGER, home.path())
+                .stdout(Stdio::piped())
+                .stderr(Stdio::piped())
+                .output()
+                .expect("java runs");
+
+            let text = printed(&output);
+            assert!(!output.status.success(), "Flink {release}: {text}");
+            assert!(text.contains(expected), "Flink {release}: {text}");
+        }
+    }
+}
+
+/// CP005 and XF009. The job runs in the client, unless `-m` is given.
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn a_job_fails_with_these_directories_and_addresses() {
+    const IN_CLIENT: &str = "execution.target: local\nexecution.checkpointing.interval: 1s";
+
+    for (release, backend) in [("1.12.5", "filesystem"), ("2.3.0", "hashmap")] {
+        let in_client = format!("{IN_CLIENT}\nstate.backend: {backend}\nstate.checkpoints.dir");
+        for (options, arguments, expected) in [
+            (
+                format!("{in_client}: file://opt/state"),
+                &[][..],
+                "local file path with authority",
+            ),
+            (
+                format!("{in_client}: http://127.0.0.1:1/state"),
+                &[],
+                "Hadoop is not in the classpath",
+            ),
+            (String::new(), &["-m", "127.0.0.1"], "valid port"),
+        ] {
+            let home = scratch();
+            configure(release, home.path(), &options);
+            let output = client(release, home.path())
+                .arg("run")
+                .args(arguments)
+                .args(["-c", "Wren", "usrlib/wren.jar"])
+                .current_dir(home.path())
+                .output()
+                .expect("java runs");
+
+            let text = printed(&output);
+            assert!(text.contains(expected), "Flink {release}: {text}");
+        }
+    }
+}
+
+/// KY015. The first two flags are those that Flink gives to a TaskManager of 1728m.
+#[test]
+#[ignore = "needs Java: tests/run oracle"]
+fn java_compares_the_last_heap_flags_by_their_bytes() {
+    for (flag, starts) in [
+        ("-Xms512m", false),
+        ("-Xmx511m", false),
+        ("-Xmx512m", true),
+        ("-Xms511m", true),
+    ] {
+        let output = Command::new("java")
+            .args(["-Xmx536870902", "-Xms536870902", flag, "-version"])
+            .output()
+            .expect("java runs");
+        assert_eq!(
+            output.status.success(),
+            starts,
+            "{flag}: {}",
+            printed(&output)
+        );
+    }
+}
