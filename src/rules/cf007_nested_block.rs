@@ -81,6 +81,24 @@ impl<'a> MeantOptions<'a> {
         self.has_set && self.unset_count == 0
     }
 
+    /// True if the file would work under the name config.yaml.
+    fn is_nested_yaml(&self, subject: &Subject<'_>) -> bool {
+        let version = subject.version();
+        let has_flat_option = subject.written().any(|entry| {
+            let meaning = catalogue::meaning_of_key(&entry.key, version);
+            matches!(meaning, KeyMeaning::Option(_))
+        });
+        !has_flat_option && !self.known.is_empty() && version >= Version::V1_19
+    }
+
+    /// Flink never reads `flink-conf.yml`, so such a file gets another name on its way.
+    fn may_be_other_file(&self, subject: &Subject<'_>) -> bool {
+        !subject.is_embedded
+            && !subject.target.started.is_given_to_container
+            && subject.source.file_of(None).ends_with("flink-conf.yml")
+            && self.is_nested_yaml(subject)
+    }
+
     fn severity(&self) -> Severity {
         if self.are_set() {
             Severity::Info
@@ -115,14 +133,13 @@ impl<'a> MeantOptions<'a> {
 
     fn help_text(&self, subject: &Subject<'_>) -> String {
         let version = subject.version();
-        let has_flat_option = subject.written().any(|entry| {
-            let meaning = catalogue::meaning_of_key(&entry.key, version);
-            matches!(meaning, KeyMeaning::Option(_))
-        });
         if self.are_set() {
             return "delete these lines".to_owned();
         }
-        if !has_flat_option && version >= Version::V1_19 {
+        if self.may_be_other_file(subject) {
+            return "give the file to Flink as config.yaml, which it reads as YAML; if you do, check it with `--as config.yaml`".to_owned();
+        }
+        if self.is_nested_yaml(subject) {
             return format!("rename the file to config.yaml, which Flink {version} reads as YAML");
         }
         let Some(key) = self.known.first() else {

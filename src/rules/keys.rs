@@ -217,6 +217,8 @@ fn storage_text(subject: &Subject<'_>, is_in_container: bool) -> String {
 pub(super) fn storage_hint_text(subject: &Subject<'_>) -> &'static str {
     if used_storage(subject).is_some() {
         ""
+    } else if is_in_container(subject) && subject.source.text.contains("minio") {
+        "; S3 also needs its plugin and credentials, and MinIO needs the bucket and the options s3.endpoint and s3.path.style.access"
     } else if is_in_container(subject) {
         "; S3 also needs its plugin and credentials"
     } else if subject.target.deployment == Deployment::Yarn {

@@ -218,10 +218,40 @@ fn unused(subject: &Subject<'_>, findings: &mut Findings<'_>, entry: &Entry, rel
         .help(help);
 }
 
+/// Options that Flink has renamed without keeping the old name.
+const SUCCESSORS: [(&str, &str); 4] = [
+    (
+        "execution.async-state.buffer-size",
+        "execution.async-state.active-buffer-size",
+    ),
+    (
+        "execution.async-state.buffer-timeout",
+        "execution.async-state.active-buffer-timeout",
+    ),
+    (
+        "table.exec.deduplicate.mini-batch.compact-changes",
+        "table.exec.deduplicate.mini-batch.compact-changes-enabled",
+    ),
+    (
+        "table.exec.topn.cache-size",
+        "table.exec.rank.topn-cache-size",
+    ),
+];
+
 /// "delete the option: Flink 2.0 has none that replaces it"
 fn deletion_text(subject: &Subject<'_>, key: &str) -> String {
     if key == "cluster.evenly-spread-out-slots" {
         return "delete the option; in place of `true`, write `taskmanager.load-balance.mode: SLOTS`".to_owned();
+    }
+
+    let successor = SUCCESSORS.into_iter().find(|(old, _)| *old == key);
+    if let Some((_, new)) = successor
+        && catalogue::find_option(new, subject.version()).is_some()
+    {
+        return format!(
+            "write `{new}`, the name of this option in Flink {}",
+            subject.version()
+        );
     }
 
     match key.split_once(".heap.") {

@@ -138,7 +138,9 @@ fn check_number(
     if !is_small {
         return;
     }
-    let is_meant = unit == "ms" && habit == Habit::Milliseconds && count >= SHORTEST_MEANT_MS;
+    // Nobody wants a web page that is refreshed every few minutes.
+    let knows_unit = habit == Habit::Milliseconds || entry.key == "web.refresh-interval";
+    let is_meant = unit == "ms" && knows_unit && count >= SHORTEST_MEANT_MS;
     let severity = if is_meant {
         Severity::Info
     } else {

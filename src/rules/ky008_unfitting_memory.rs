@@ -64,7 +64,7 @@ version.",
 };
 
 /// The advice if no single option is out of line.
-const SET_TOTAL: &str = "set the total size and as few of its parts as possible";
+const SET_TOTAL: &str = "set only one total size, and as few of its parts as possible";
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     let job_manager = start_error(subject, Process::JobManager);

@@ -7,6 +7,7 @@ use crate::config::manifest::{
     TargetMistake, WorkloadFault, has_underscore, mistake_in_address,
 };
 use crate::config::masters::is_loopback;
+use crate::flink::Version;
 use crate::flink::target::FileRole;
 use crate::report::Severity;
 use crate::words::quoted;
@@ -51,8 +52,9 @@ configuration file, no `rest.address` and no argument such as `-m`. `jobmanager.
 later images have their own `rest.address`. The finding is an info if a job of the repository can name its cluster itself.
 The command can also be in the Dockerfile, or in a script of the project that uses variables only for the class of the job.
 
-A wrong address after `flink run -m` is a warning, too: one without a port, or with 6123. In a compose file, the rule also reports
-`localhost` in another container, a name of the JobManager that no service has, and a port of the host.
+A wrong address after `flink run -m` is a warning, too: one without a port, with 6123, or up to Flink 1.18 with `http://`. In a
+compose file, the rule also reports `localhost` in another container, a name of the JobManager that no service has, and a
+port of the host.
 Another warning is for `execution.target: local` beside the address of a JobManager on another host.
 
 ## Why it matters
@@ -334,7 +336,10 @@ fn check_config_map(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
 fn check_clients(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
-        if let FaultKind::ClientTarget(mistake) = &fault.kind {
+        let refuses_scheme = subject.is_release_sure() && subject.version() < Version::V1_19;
+        if let FaultKind::ClientTarget(mistake) = &fault.kind
+            && (*mistake != TargetMistake::Scheme || refuses_scheme)
+        {
             let (problem, help) = target_texts(mistake);
             findings
                 .at(
@@ -394,6 +399,10 @@ fn target_texts(mistake: &TargetMistake) -> (String, String) {
         TargetMistake::NoPort => (
             "`flink run` refuses an address without a port after `-m`".to_owned(),
             WRITE_PORT.to_owned(),
+        ),
+        TargetMistake::Scheme => (
+            "up to Flink 1.18, `flink run` refuses an address with a scheme after `-m`".to_owned(),
+            "write only the host and the port".to_owned(),
         ),
         TargetMistake::RpcPort => (
             "`flink run` needs the JobManager's REST API, and 6123 is its port for TaskManagers"

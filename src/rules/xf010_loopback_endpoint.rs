@@ -1,7 +1,7 @@
 //! XF010: Flink looks for S3 at the wrong host.
 
 use super::keys::may_use_presto;
-use super::xf010_minio::check_minio;
+use super::xf010_minio::{check_minio, check_provider};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
 use crate::config::masters::is_loopback;
@@ -28,6 +28,7 @@ Outside of compose files, it reports the missing path-style access for a host su
 
 If the endpoint is a service of the compose file that starts MinIO, the rule compares both. It reports the port of the console or of
 the host, HTTPS without a certificate, and a wrong password of the root user. Flink uses HTTPS for an endpoint without a scheme.
+In a FlinkDeployment, it reports `SimpleAWSCredentialsProvider` if only variables have the keys.
 
 In each configuration, the rule reports a directory such as `s3://minio:9000/flink`, which has a server in place of the bucket.
 It also reports `s3:///flink`, which has no bucket, and `s3://my_flink`, whose bucket is not a host name. Presto's plugin can use
@@ -69,6 +70,7 @@ const ENDPOINTS: [&str; 4] = [
 
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     check_minio(subject, findings);
+    check_provider(subject, findings);
     check_buckets(subject, findings);
     check_bucket_names(subject, findings);
     check_loopback(subject, findings);

@@ -1,4 +1,4 @@
-//! XF010 for options that do not fit MinIO.
+//! XF010 for options that do not fit MinIO or its keys.
 
 use super::less_costly::is_in_compose;
 use super::{Findings, Subject};
@@ -28,6 +28,47 @@ pub(super) fn check_minio(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .value(Severity::Warning, endpoint, message)
             .rests_on_missing()
             .help(help);
+    }
+}
+
+/// Reports a provider that reads only options, if the keys are only in variables.
+pub(super) fn check_provider(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    const PROVIDER: &str = "org.apache.hadoop.fs.s3a.SimpleAWSCredentialsProvider";
+    const OTHER_SOURCES: [&str; 8] = [
+        "access-key",
+        "access.key",
+        "core-site",
+        "credential.provider",
+        "hadoop.conf",
+        "hadoop_conf",
+        "hadoopconf",
+        "presto",
+    ];
+
+    let mut entries = subject.written();
+    let Some(entry) = entries.find(|entry| {
+        entry.key.ends_with(".aws.credentials.provider") && entry.text().trim() == PROVIDER
+    }) else {
+        return;
+    };
+
+    // The name of a Secret's key says nothing about options.
+    let text = &subject.source.text;
+    let is_setting = |line: &&str| !line.trim_start().starts_with("key:");
+    let settings: Vec<&str> = text.lines().filter(is_setting).collect();
+    let mut directories = recovery_directories(subject.config, subject.version());
+    let lacks_keys = subject.flink_deployment().is_some()
+        && subject.target.completeness == Completeness::Complete
+        && directories.any(|entry| plain_bucket(&entry.text()).is_some())
+        && text.contains("AWS_SECRET_ACCESS_KEY")
+        && !has_setting(&settings.join("\n"), &OTHER_SOURCES);
+
+    if lacks_keys {
+        let message = "this provider ignores AWS_SECRET_ACCESS_KEY, and no option has the keys: Flink cannot use the store";
+        findings
+            .value(Severity::Warning, entry, message)
+            .rests_on_missing()
+            .help("delete the option: Flink then reads the variables");
     }
 }
 

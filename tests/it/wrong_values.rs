@@ -465,3 +465,66 @@ fn a_config_map_at_the_path_of_a_file_needs_a_sub_path() {
         assert_silent("wren.yaml", &with_mount(fields), "without `subPath`");
     }
 }
+
+#[test]
+fn old_clients_refuse_a_scheme() {
+    let client =
+        "  client:\n    image: flink:1.20.1\n    command: flink run -m http://boss:8081 /a.jar\n";
+    let text = cluster("", client);
+    assert_reported(
+        COMPOSE,
+        &text.replace("1.20.1", "1.18.1"),
+        "refuses an address with a scheme",
+    );
+    assert_silent(COMPOSE, &text.replace("1.20.1", "1.19.1"), "XF009");
+    assert_silent(
+        COMPOSE,
+        &text.replacen("1.20.1", "1.18.1", 2),
+        "with a scheme",
+    );
+}
+
+#[test]
+fn the_simple_provider_reads_no_variables() {
+    let with_options = |more: &str| {
+        let options = format!(
+            "state.checkpoints.dir: s3://shop/flink\n    \
+             fs.s3a.aws.credentials.provider: org.apache.hadoop.fs.s3a.SimpleAWSCredentialsProvider{more}"
+        );
+        let template = "podTemplate: {spec: {containers: [{name: flink-main-container, env: [{name: AWS_SECRET_ACCESS_KEY, value: a}]}]}}";
+        deployment(&options, template)
+    };
+    assert_reported(
+        "wren.yaml",
+        &with_options(""),
+        "warning XF010 this provider ignores",
+    );
+    for more in [",shop.Provider", "\n    s3.access-key: wren"] {
+        assert_silent("wren.yaml", &with_options(more), "XF010");
+    }
+}
+
+#[test]
+fn helps_and_severities_fit_the_file() {
+    let nested = "rest:\n  port: 8081\n";
+    let checkpoints = "execution.checkpointing.interval: 1m\\nstate.backend.type: rocksdb";
+    let with_minio = cluster(checkpoints, "  minio: {image: shop/minio}\n");
+    for (name, text, expected) in [
+        (PLAIN, nested, "rename the file to config.yaml"),
+        ("flink-conf.yml", nested, "`--as config.yaml`"),
+        (
+            PLAIN,
+            "execution:\n  planner: blink\n",
+            "they are no options of Flink",
+        ),
+        (
+            PLAIN,
+            "table.exec.topn.cache-size: 5\n",
+            "write `table.exec.rank.topn-cache-size`",
+        ),
+        (PLAIN, "web.refresh-interval: 200\n", "info KY005"),
+        (COMPOSE, &with_minio, "MinIO needs the bucket"),
+    ] {
+        assert_reported(name, text, expected);
+    }
+}

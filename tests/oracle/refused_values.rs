@@ -80,6 +80,39 @@ fn a_job_fails_with_these_directories_and_addresses() {
     }
 }
 
+/// XF009. No JobManager runs, so a client that accepts the address fails later.
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn only_newer_clients_accept_a_scheme() {
+    for (release, is_refused) in [
+        ("1.12.5", true),
+        ("1.18.1", true),
+        ("1.19.3", false),
+        ("2.3.0", false),
+    ] {
+        let home = scratch();
+        let port = configure(release, home.path(), "rest.retry.max-attempts: 0");
+        let output = client(release, home.path())
+            .args(["run", "-m", &format!("http://127.0.0.1:{port}")])
+            .args(["-c", "Wren", "usrlib/wren.jar"])
+            .current_dir(home.path())
+            .output()
+            .expect("java runs");
+
+        let text = printed(&output);
+        assert_eq!(
+            text.contains("valid port"),
+            is_refused,
+            "Flink {release}: {text}"
+        );
+        assert_eq!(
+            text.contains("result: "),
+            !is_refused,
+            "Flink {release}: {text}"
+        );
+    }
+}
+
 /// KY015. The first two flags are those that Flink gives to a TaskManager of 1728m.
 #[test]
 #[ignore = "needs Java: tests/run oracle"]

@@ -5,6 +5,8 @@
 pub enum TargetMistake {
     NoPort,
     RpcPort,
+    /// Clients accept `http://` only from Flink 1.19 on. The rule checks the version of the cluster.
+    Scheme,
     /// The JobManager has the default port, and the client calls this one.
     OtherPort(u16),
     OwnContainer {

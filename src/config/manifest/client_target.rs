@@ -16,20 +16,26 @@ use crate::config::masters::is_loopback;
 const RPC_PORT: u16 = 6123;
 const REST_PORT: u16 = 8081;
 
-/// Reports an address that is wrong for any cluster.
+/// Reports an address whose form is wrong.
 pub(super) fn malformed_target(container: &FlinkContainer) -> Option<ContainerFault> {
-    // Before Flink 1.5, the port for RPC was right.
-    let mut releases = container.image_version.iter().map(|image| &image.release);
-    let is_old = releases.any(|release| minor_release(release).is_some_and(|r| r < (1, 5)));
-
+    let release = container
+        .image_version
+        .as_ref()
+        .and_then(|image| minor_release(&image.release));
+    let addresses = targets(container);
     let lacks_port = |address: &String| is_host_name(address) && address != "yarn-cluster";
-    let mistake = if names_rpc_port(container) && !is_old {
+    let has_scheme =
+        |address: &String| address.starts_with("http://") || address.starts_with("https://");
+
+    // Before Flink 1.5, the port for RPC was right.
+    let mistake = if names_rpc_port(container) && release.is_none_or(|release| release >= (1, 5)) {
         TargetMistake::RpcPort
+    } else if addresses.iter().any(lacks_port) {
+        TargetMistake::NoPort
+    } else if addresses.iter().any(has_scheme) && release.is_none_or(|release| release < (1, 19)) {
+        TargetMistake::Scheme
     } else {
-        targets(container)
-            .iter()
-            .any(lacks_port)
-            .then_some(TargetMistake::NoPort)?
+        return None;
     };
     let kind = FaultKind::ClientTarget(mistake);
     Some(ContainerFault::new(kind, container.start_place()))

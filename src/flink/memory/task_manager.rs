@@ -131,7 +131,7 @@ fn network_gets_rest(sizes: &Sizes<'_>, flink: i64) -> Result<TaskManager> {
     let total_option = sizes.total_option(&OPTIONS);
     if network < 0 {
         return Err(MemoryError::sum(
-            "heap and managed memory are larger than the total",
+            "heap, managed memory and the framework's memory are larger than the total",
             &[total_option, TASK_HEAP, MANAGED],
         ));
     }
