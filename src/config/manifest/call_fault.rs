@@ -5,7 +5,7 @@
 pub enum TargetMistake {
     NoPort,
     RpcPort,
-    /// Clients accept `http://` only from Flink 1.19 on. The rule checks the version of the cluster.
+    /// Clients accept `http://` only from Flink 1.19 on. The rule checks the cluster's version.
     Scheme,
     /// The JobManager has the default port, and the client calls this one.
     OtherPort(u16),

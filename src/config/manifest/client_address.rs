@@ -44,8 +44,7 @@ fn address_fault(container: &FlinkContainer, job_manager: &str) -> ContainerFaul
     let may_have_rpc_address = [PROPERTIES, RPC_VARIABLE]
         .iter()
         .any(|name| container.variable(name).is_some());
-    let words = container.entrypoint.iter().chain(&container.arguments);
-    let command: Vec<String> = words.map(|word| word.text.clone()).collect();
+    let command = whole_command(container);
 
     let Some(client) = plain_client(&command) else {
         let kind = FaultKind::UncheckedClient {
@@ -144,6 +143,12 @@ fn can_give_address(word: &str) -> bool {
 
     !word.starts_with("-Dsql-gateway.")
         && (is_other_script || names_target || contains_any(word, &CONFIGURING_TEXTS))
+}
+
+/// The entry point and the arguments.
+pub(super) fn whole_command(container: &FlinkContainer) -> Vec<String> {
+    let words = container.entrypoint.iter().chain(&container.arguments);
+    words.map(|word| word.text.clone()).collect()
 }
 
 /// The words of a command, also those inside of a line for a shell. A line that only prints is left

@@ -2,7 +2,7 @@
 
 use super::call_fault::TargetMistake;
 use super::called_script::file_name;
-use super::client_address::{command_words, is_flink_run};
+use super::client_address::{command_words, is_flink_run, whole_command};
 use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::{FlinkContainer, FlinkContainers};
@@ -132,8 +132,7 @@ fn may_serve_itself(client: &FlinkContainer) -> bool {
 
 /// The address after `-m` of each `flink run` that uses it.
 fn targets(container: &FlinkContainer) -> Vec<String> {
-    let words = container.entrypoint.iter().chain(&container.arguments);
-    let command: Vec<String> = words.map(|word| word.text.clone()).collect();
+    let command = whole_command(container);
     let calls = SubmitCommand::in_command(&command);
     calls
         .iter()

@@ -1,5 +1,6 @@
 //! Finds containers that start the SQL gateway without the address that it requires.
 
+use super::client_address::whole_command;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::{ContainerVariable, FlinkContainer};
 use super::names::PROPERTIES;
@@ -16,8 +17,7 @@ const CONFIGURING_TEXTS: [&str; 5] = [
 ];
 
 pub(super) fn gateway_without_address(container: &FlinkContainer) -> Option<ContainerFault> {
-    let words = container.entrypoint.iter().chain(&container.arguments);
-    let command: Vec<String> = words.map(|word| word.text.clone()).collect();
+    let command = whole_command(container);
     let is_gateway = |call: &SubmitCommand| {
         call.client == JobClient::Gateway
             && call
