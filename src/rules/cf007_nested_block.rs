@@ -91,7 +91,7 @@ impl<'a> MeantOptions<'a> {
         !has_flat_option && !self.known.is_empty() && version >= Version::V1_19
     }
 
-    /// Flink never reads `flink-conf.yml`, so such a file gets another name on its way.
+    /// Flink never reads `flink-conf.yml`, so a mount or a copy can rename it to config.yaml.
     fn may_be_other_file(&self, subject: &Subject<'_>) -> bool {
         !subject.is_embedded
             && !subject.target.started.is_given_to_container

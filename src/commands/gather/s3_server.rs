@@ -51,6 +51,7 @@ fn wrong_option(
     config: &Config,
     bounds: &Bounds,
 ) -> Option<(S3Fault, Span)> {
+    // Without an endpoint, the compose file need not be read.
     config.get(ENDPOINT_TEXTS[0])?;
     let compose_text = read_text(&job_manager.path)?;
     // `FLINK_PROPERTIES` can replace the value of a mounted file.
@@ -63,15 +64,8 @@ fn wrong_option(
 
     let (endpoint, address) = literal(ENDPOINT_TEXTS[0])?;
     let server = MinioServer::named(endpoint_host(&address), &compose_text)?;
-    let port = address
-        .trim_end_matches('/')
-        .rsplit(':')
-        .next()?
-        .parse()
-        .ok();
-    if let Some(right) = server
-        .port
-        .filter(|right| port.is_some_and(|p: u16| p != *right))
+    if let (Some(called), Some(right)) = (endpoint_port(&address), server.port)
+        && called != right
     {
         return Some((S3Fault::WrongPort { right }, endpoint.value_span));
     }
@@ -86,14 +80,28 @@ fn wrong_option(
     let (_, user) = literal("s3.access-key")?;
     let (secret, password) = literal("s3.secret-key")?;
     let option = secret.key.clone();
-    // Flink cuts a value at `#`, which CF005 reports. A script can replace `CHANGE_ME`.
+    (user == root.name && surely_differ(&password, root.value()))
+        .then_some((S3Fault::WrongPassword { option }, secret.key_span))
+}
+
+/// 9000 for `http://minio:9000/`.
+fn endpoint_port(endpoint: &str) -> Option<u16> {
+    let (_, port) = endpoint.trim_end_matches('/').rsplit_once(':')?;
+    port.parse().ok()
+}
+
+/// False if a script can replace one of the passwords, as for `CHANGE_ME`.
+fn surely_differ(password: &str, root_password: &str) -> bool {
     let is_placeholder = |text: &str| {
         has_placeholder(text) || text.chars().all(|c| c.is_ascii_uppercase() || c == '_')
     };
-    let can_compare =
-        !root.value().contains('#') && !is_placeholder(&password) && !is_placeholder(root.value());
-    (can_compare && user == root.name && password != root.value())
-        .then_some((S3Fault::WrongPassword { option }, secret.key_span))
+    // Flink cuts a value at `#`, which CF005 reports.
+    let may_be_cut = root_password.contains('#');
+
+    password != root_password
+        && !may_be_cut
+        && !is_placeholder(password)
+        && !is_placeholder(root_password)
 }
 
 /// Finds a directory on S3 for which the JobManager lacks an option.

@@ -101,14 +101,15 @@ pub fn plain_client(command: &[String]) -> Option<JobClient> {
     let commands = simple_commands(command).into_iter();
     let mut words = commands
         .filter(|words| !only_prints(words) && *words != ["set", "-e"])
-        .flat_map(without_job_names);
+        .map(without_job_names)
+        .flat_map(without_flag_of_job);
     (client != JobClient::Application
         && !words.any(|word| word == "--help" || can_give_address(&word)))
     .then_some(client)
 }
 
 /// Removes the words in which a variable only chooses a job: the list of a loop, and the class
-/// behind `-c`. Also removes `-m` behind a jar, which the job gets instead of the client.
+/// behind `-c`.
 fn without_job_names(mut words: Vec<String>) -> Vec<String> {
     if words.first().is_some_and(|word| word == "for") {
         return Vec::new();
@@ -122,7 +123,11 @@ fn without_job_names(mut words: Vec<String>) -> Vec<String> {
     {
         words.remove(flag + 1);
     }
+    words
+}
 
+/// Removes the `-m` in `flink run job.jar -m HOST`. The job gets it, and not the client.
+fn without_flag_of_job(mut words: Vec<String>) -> Vec<String> {
     if let Some(run) = words.iter().position(|word| word == "run")
         && let Some(flag) = words.iter().position(|word| word == "-m")
         && let Some(between) = words.get(run..flag)
