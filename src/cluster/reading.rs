@@ -240,9 +240,9 @@ impl SilentTaskManager {
 pub struct Standby {
     /// Host and port of its REST API.
     pub address: String,
-    /// Why it would crash if it became the leader. `None` if nothing shows that.
+    /// Why it would fail if it became the leader. `None` if nothing shows that.
     pub foreign: Option<String>,
-    /// True if it is not known whether it would crash: `foreign` is then the reason for the doubt.
+    /// True if it is not known whether it would fail: `foreign` is then the reason for the doubt.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub is_doubtful: bool,
 }
@@ -260,7 +260,7 @@ impl Standby {
         }
     }
 
-    /// The same with the reason. `None` if nothing shows that the JobManager would crash.
+    /// The same with the reason. `None` if nothing shows that the JobManager would fail.
     pub fn foreign_text(&self) -> Option<String> {
         let reason = self.foreign.as_ref()?;
         Some(format!("{}: {reason}", self.fact_text()))

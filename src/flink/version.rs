@@ -57,6 +57,11 @@ impl Version {
         }
     }
 
+    /// True if a standby of this version can be stuck (CURATOR-525). Curator 5 corrects its state.
+    pub fn has_curator_4(self) -> bool {
+        self < Self::V1_15
+    }
+
     /// The version that a text names, for example `1.20.5`, `flink:1.18` or `v1_20`. `None` if the
     /// text names none, or one that fctl does not know.
     pub fn of_release(text: &str) -> Option<Self> {

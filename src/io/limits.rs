@@ -23,7 +23,7 @@ pub const MAX_LINE_BYTES: u64 = 64 << 20;
 /// with ten thousand jobs has five million bytes.
 pub const MAX_ANSWER_BYTES: u64 = 16 << 20;
 
-/// The log of a standby JobManager on Kubernetes. Flink begins a new file after 100 MiB.
+/// The log of a standby JobManager. Flink begins a new file after 100 MiB.
 pub const MAX_LOG_BYTES: u64 = 128 << 20;
 
 /// A list of a Kubernetes API server, with all its pages. A ConfigMap has up to 1 MiB, and that of

@@ -38,7 +38,14 @@ fn check(subject: &LiveSubject<'_>, findings: &mut LiveFindings<'_>) {
     let Some(cause) = &rest.error else { return };
 
     let leader = authority(&rest.url);
-    if rest.alive {
+    if rest.alive && cause.starts_with("HTTP 503") {
+        let message = Message::new(
+            format!("the leader {leader} does not serve its REST API ({cause})"),
+            "the state of the jobs is not known",
+        );
+        let help = "this is normal during an election; if it lasts, read that JobManager's log: it finds no dispatcher";
+        findings.at(Severity::Warning, znode, message, help);
+    } else if rest.alive {
         let message = Message::new(
             format!("{leader} responds, but not like Flink's REST API"),
             format!("the state of the jobs is not known ({cause})"),

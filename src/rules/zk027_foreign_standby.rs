@@ -1,4 +1,4 @@
-//! ZK027: a standby JobManager would crash if it became the leader.
+//! ZK027: a standby JobManager would fail if it became the leader.
 
 use super::{Check, ClusterRule, LiveFindings, LiveSubject, Rule, Topic};
 use crate::report::{Message, Severity};
@@ -7,7 +7,7 @@ pub(super) static RULE: Rule = Rule {
     id: "ZK027",
     name: "foreign-standby",
     severity: Severity::Error,
-    summary: "A standby JobManager would crash if it became the leader",
+    summary: "A standby JobManager would fail if it became the leader",
     explain: "\
 ## What it checks
 For each JobManager in `conf/masters`: whether it uses the same `high-availability.storageDir` as the leader, whether it
@@ -17,6 +17,9 @@ was not measured for these two versions, the message says so.
 ## Why it matters
 A JobManager with another `high-availability.storageDir` finds the jobs in ZooKeeper, but not their files. It crashes as
 soon as it becomes the leader, and each crash restarts the jobs.
+
+In Flink 1.12 to 1.14, a standby whose ZooKeeper session has expired can believe for ever that it has no connection
+(CURATOR-525). It would start no job as the leader. This rule sees that only if the standby does not find the leader.
 
 ## Example
 `the standby JobManager jm2:8081 cannot take over the jobs`: it uses `hdfs://ns1/test` as

@@ -4,31 +4,45 @@ import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.event.BreakpointEvent;
 import com.sun.jdi.event.EventSet;
+import com.sun.jdi.request.BreakpointRequest;
 import com.sun.jdi.request.EventRequest;
 
 /**
- * A debugger that stops the thread of a JobManager that tells Curator of an expired session. The thread goes on when this process ends.
- * The argument is the JobManager's port for debuggers. Prints "ready" when it is attached.
+ * A debugger that stops the thread of a JobManager that tells Curator of an expired session. The first argument is the JobManager's port
+ * for debuggers. Prints "ready" when it is attached.
+ *
+ * <p>The thread goes on when this process ends. With "AtOnce" as the second argument, it ends when Curator announces its next session.
  */
 public class LateExpiry {
     public static void main(String[] args) throws Exception {
         VirtualMachine manager = attach(args[0]);
-        var curator = manager.allClasses().stream().filter(type -> type.name().endsWith(".CuratorFrameworkImpl")).findFirst().orElseThrow();
-        var method = curator.methodsByName("validateConnection").get(0);
-        var breakpoint = manager.eventRequestManager().createBreakpointRequest(method.location());
-        breakpoint.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
-        breakpoint.enable();
+        var validation = breakpoint(manager, ".CuratorFrameworkImpl", "validateConnection");
+        var announcement = breakpoint(manager, ".ConnectionStateManager", "postState");
         System.out.println("ready");
 
         while (true) {
             EventSet events = manager.eventQueue().remove();
-            if (breakpoint.isEnabled() && events.iterator().next() instanceof BreakpointEvent stop && isExpiry(stop)) {
-                // This thread is not resumed, and no other one needs to stop.
-                breakpoint.disable();
+            if (!(events.iterator().next() instanceof BreakpointEvent stop)) {
+                events.resume();
+            } else if (stop.request() == validation && hasState(stop, "Expired")) {
+                // This thread is not resumed, and no other one needs to stop here.
+                validation.disable();
+            } else if (stop.request() == announcement && hasState(stop, "RECONNECTED") && !validation.isEnabled() && args[1].equals("AtOnce")) {
+                // The announcing thread has Curator's lock, so the expiry comes second.
+                manager.dispose();
+                return;
             } else {
                 events.resume();
             }
         }
+    }
+
+    private static BreakpointRequest breakpoint(VirtualMachine manager, String className, String method) {
+        var owner = manager.allClasses().stream().filter(type -> type.name().endsWith(className)).findFirst().orElseThrow();
+        var breakpoint = manager.eventRequestManager().createBreakpointRequest(owner.methodsByName(method).get(0).location());
+        breakpoint.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
+        breakpoint.enable();
+        return breakpoint;
     }
 
     private static VirtualMachine attach(String port) throws Exception {
@@ -40,9 +54,9 @@ public class LateExpiry {
         return socket.attach(arguments);
     }
 
-    private static boolean isExpiry(BreakpointEvent stop) throws Exception {
+    private static boolean hasState(BreakpointEvent stop, String name) throws Exception {
         var state = (ObjectReference) stop.thread().frame(0).getArgumentValues().get(0);
         var states = state.referenceType();
-        return state.equals(states.getValue(states.fieldByName("Expired")));
+        return state.equals(states.getValue(states.fieldByName(name)));
     }
 }

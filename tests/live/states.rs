@@ -216,10 +216,8 @@ fn leaders(play: &mut Play) {
         .stdout;
     let undo = moved.lines().last().expect("a line");
     assert!(undo.contains(": fctl leader switchover "), "{moved}");
-    play.flink.restart_stuck_standby();
     play.until_well();
     play.typed(undo, &["--yes"]).exits(0);
-    play.flink.restart_stuck_standby();
     play.until_well();
     let standby = 1 - play.leader();
     play.flink.kill(standby);

@@ -9,6 +9,9 @@ use std::cell::{Cell, RefCell};
 use std::path::Path;
 use std::time::Duration;
 
+/// How a switchover reports an old leader that is stuck (`stuck_standby.rs`).
+pub(crate) const STUCK: &str = "would start no job after the next failover";
+
 /// A cluster with a job, and where fctl writes its history.
 #[derive(Debug)]
 pub(crate) struct Scene {
@@ -153,7 +156,6 @@ impl Scene {
             "Flink {}: {}, jobs {}, missing {}, {data:#}",
             self.flink.release, data["outcome"], data["jobs"], data["missing"]
         );
-        assert_eq!(data["outcome"], "done", "{about}");
         assert_eq!(self.leader(), 1 - from, "{about}");
         let status = self.status();
         for component in status["components"].as_array().expect("a list") {
@@ -197,9 +199,27 @@ impl Scene {
         self.done_after(args, || ()).0
     }
 
-    /// The same, with what `look` found right before it. A busy machine ends sessions by itself, and the job of the switchover
-    /// before may be restarted once more, seconds later: then it is refused, and begun again, five times at most.
+    /// The same, with what `look` found right before it. Up to Flink 1.14, the old leader may be stuck
+    /// afterwards, if its log confirms that.
     fn done_after<T>(&self, args: &[&str], look: impl Fn() -> T) -> (Value, T) {
+        let (ran, found) = self.carried_out(args, look);
+        let is_stuck = ran.stderr.contains(STUCK)
+            && ran.json()["data"]["missing"][1].is_null()
+            && (0..2).any(|index| self.flink.believes_connection_lost(index));
+
+        let (code, outcome) = if is_stuck {
+            (5, "incomplete")
+        } else {
+            (0, "done")
+        };
+        let report = ran.exits(code).json();
+        assert_eq!(report["data"]["outcome"], outcome, "{report:#}");
+        (report, found)
+    }
+
+    /// A switchover that was not refused. A busy machine ends sessions by itself, and the job of the switchover
+    /// before may be restarted once more, seconds later: then it is refused, and begun again, five times at most.
+    pub(crate) fn carried_out<T>(&self, args: &[&str], look: impl Fn() -> T) -> (Run, T) {
         for _ in 0..5 {
             self.settled();
             let found = look();
@@ -211,7 +231,7 @@ impl Scene {
             {
                 self.repair();
             } else if !passes(&ran) {
-                return (ran.exits(0).json(), found);
+                return (ran, found);
             }
             println!(
                 "Flink {}, begun again: {}",

@@ -8,6 +8,7 @@ pub mod lost_leadership;
 mod options;
 pub mod probe;
 pub mod standbys;
+pub mod stuck_standby;
 mod task_managers;
 
 use super::http::{Client, Unanswered, json};

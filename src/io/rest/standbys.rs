@@ -142,9 +142,19 @@ async fn ask_one(url: &str, leader: LeaderSettings<'_>, timeout: Duration) -> Op
         });
         return Some(standby(reason));
     }
-    let reason =
-        "it cannot talk to the leader (HTTP 503), probably because it has another Flink version";
-    Some(standby(Some(reason.to_owned())))
+    Some(standby(Some(no_leader_reason(leader))))
+}
+
+/// Why a standby that keeps answering HTTP 503 cannot take over.
+fn no_leader_reason(leader: LeaderSettings<'_>) -> String {
+    let cause = if !leader.options.is_by_kubernetes
+        && leader.version.is_some_and(Version::has_curator_4)
+    {
+        "it believes that its connection to ZooKeeper is lost (CURATOR-525), or has another Flink version"
+    } else {
+        "it has another Flink version"
+    };
+    format!("it cannot talk to the leader (HTTP 503), probably because {cause}")
 }
 
 /// Why a standby of another Flink version cannot take over the jobs of the leader, or why that is

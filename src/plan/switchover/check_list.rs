@@ -208,10 +208,13 @@ On Kubernetes, a standby is alive if its REST API responds. If fctl gives the le
 has, the jobs stop until the lease has expired. Then one of the JobManagers takes it.")
         .on_kubernetes(pods::standby_alive),
     check("standby-fits", "standby fits", Weight::Force, standbys::standby_fits,
-        "a standby JobManager may crash as the leader", "\
+        "a standby JobManager may fail as the leader", "\
 Every standby JobManager must have the same `high-availability.storageDir` as the leader, and a Flink version that can
 start the leader's jobs. Otherwise it may crash as the next leader. fctl asks the JobManagers of `conf/masters`. Stop
-the JobManager that does not fit, and start it with the right configuration."),
+the JobManager that does not fit, and start it with the right configuration.
+
+With ZooKeeper and Flink 1.12 to 1.14, fctl also reads the log of each standby. If the last `State change` there is
+`LOST`, that JobManager would start no job as the leader (CURATOR-525): restart it."),
     check("api-rights", "rights", Weight::Always, on_kubernetes::api_rights,
         "the API server would refuse the change of the lease", "\
 On Kubernetes, you need the rights `get`, `list` and `update` on `configmaps` in the namespace of the cluster. fctl sends

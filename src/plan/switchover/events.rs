@@ -116,6 +116,12 @@ pub enum SwitchoverEvent {
         /// The host of this JobManager, or its session.
         who: String,
     },
+    /// It is not known whether the old leader can lead again (CURATOR-525).
+    StandbyUnchecked {
+        /// The host of the old leader, or its session.
+        who: String,
+        reason: String,
+    },
 }
 
 impl SwitchoverEvent {
@@ -175,6 +181,9 @@ impl SwitchoverEvent {
                 format!("waiting up to {wait}: Flink may restart the jobs once more")
             }
             Self::StandbyQueued { who } => format!("{who} waits as standby"),
+            Self::StandbyUnchecked { who, reason } => {
+                format!("it is not known whether {who} can lead again: {reason}")
+            }
         }
     }
 }

@@ -88,7 +88,7 @@ pub(super) fn standby_alive(input: &PlanInput<'_>, moves: &[Move]) -> CheckOutco
     }
 }
 
-/// Fails if a standby is known that would crash as the leader.
+/// Fails if a standby is known that would fail as the leader.
 pub(super) fn standby_fits(input: &PlanInput<'_>, _: &[Move]) -> CheckOutcome {
     let Some(rest) = input.live.rest.as_ref().filter(|rest| rest.error.is_none()) else {
         return skip("there is no answer from the leader's REST API");

@@ -1,7 +1,9 @@
-//! What is checked after the leader has changed: the new application attempt on YARN, and a pointer that the old leader may have
-//! written late.
+//! What is checked after the leader has changed: the new application attempt on YARN, an old leader that is stuck, and a pointer
+//! that the old leader may have written late.
 
 use super::situation::Situation;
+use super::{stuck_standbys, text};
+use crate::cluster::address::authority;
 use crate::cluster::yarn::attempt_number;
 use crate::cluster::yarn::leader::PublishedLeader;
 use crate::commands::gather;
@@ -9,9 +11,12 @@ use crate::commands::host::Host;
 use crate::flink::origin::Setting;
 use crate::flink::version::Version;
 use crate::flink::{convert, options};
+use crate::io::rest::stuck_standby::StandbyHealth;
 use crate::io::{self, Runtimes};
-use crate::plan::switchover::CheckStatus;
 use crate::plan::switchover::outcome::{AttemptChange, SwitchoverEnd, SwitchoverResult};
+use crate::plan::switchover::progress::SwitchoverEvent;
+use crate::plan::switchover::{CheckStatus, Plan};
+use crate::report::Style;
 use crate::words::quoted;
 use std::time::Duration;
 
@@ -72,6 +77,52 @@ pub(super) fn check_attempt(
         ran.missing
             .push("YARN shows no new running application attempt".to_owned());
         ran.ending = SwitchoverEnd::Incomplete;
+    }
+}
+
+/// Makes a switchover incomplete if an old leader waits again, but is stuck.
+pub(super) fn check_old_leaders(
+    situation: &Situation<'_>,
+    plan: &Plan,
+    ran: &mut SwitchoverResult,
+    style: Style,
+    host: &mut Host<'_>,
+) {
+    let has_lost_session = plan.method.steps_down && !plan.method.by_lease && !plan.crashed();
+    let queued_ms = ran.first(|event| matches!(event, SwitchoverEvent::StandbyQueued { .. }));
+    let can_ask = situation
+        .reading
+        .live
+        .rest
+        .as_ref()
+        .is_some_and(stuck_standbys::can_be_stuck);
+    // While the new leader has a problem, each standby can answer HTTP 503.
+    if ran.ending != SwitchoverEnd::Done || !has_lost_session || queued_ms.is_none() || !can_ask {
+        return;
+    }
+
+    for old_leader in plan.moves.iter().map(|planned| &planned.from) {
+        let health = match &old_leader.rest {
+            Some(url) => stuck_standbys::ask(url.clone(), situation.access.timeout),
+            None => StandbyHealth::Unknown("its REST API has no known address".to_owned()),
+        };
+
+        match health {
+            StandbyHealth::Well => {}
+            StandbyHealth::Stuck(evidence) => {
+                let address = old_leader.rest.as_deref().map_or("", authority);
+                ran.missing.push(format!(
+                    "the old leader {address} would start no job after the next failover: {evidence}; restart this JobManager"
+                ));
+                ran.ending = SwitchoverEnd::Incomplete;
+            }
+            StandbyHealth::Unknown(reason) => {
+                let (at_ms, who) = (ran.total_ms(), old_leader.words());
+                let event = SwitchoverEvent::StandbyUnchecked { who, reason };
+                text::print_event(situation, at_ms, &event, style, host);
+                ran.timeline.push((at_ms, event));
+            }
+        }
     }
 }
 

@@ -14,7 +14,7 @@ use crate::io::{Runtimes, SpeakerEvent, now_ms};
 use crate::plan::switchover::outcome::{RefusalReason, SwitchoverEnd, SwitchoverResult};
 use crate::plan::switchover::progress::{SwitchoverEvent, SwitchoverGoals, SwitchoverProgress};
 use crate::plan::switchover::{CheckStatus, ExpectedJob, Plan};
-use crate::report::{Format, Style, mask_and_escape};
+use crate::report::Style;
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -292,11 +292,7 @@ impl<'a> Follower<'a> {
 
     fn add(&mut self, at: i64, event: SwitchoverEvent, host: &mut Host<'_>) {
         let since_act = (at - self.acted_at.unwrap_or(at)).max(0);
-        if self.situation.args.format == Format::Text {
-            let line = text::line(since_act, &event, self.style);
-            let _ = writeln!(host.stdout, "{}", mask_and_escape(&line));
-            let _ = host.stdout.flush();
-        }
+        text::print_event(self.situation, since_act, &event, self.style, host);
         self.timeline.push((since_act, event));
     }
 

@@ -10,6 +10,7 @@ mod hook;
 mod kubernetes;
 mod orders;
 mod situation;
+mod stuck_standbys;
 mod text;
 mod wait_until;
 
@@ -254,6 +255,8 @@ impl SwitchoverRun<'_> {
         if plan.method.by_yarn && has_acted {
             after_act::check_attempt(situation, &mut ran, host);
         }
+
+        after_act::check_old_leaders(situation, plan, &mut ran, self.style, host);
 
         complete_last_check(plan, &ran);
         let mut errors = errors(plan, &ran);

@@ -1,6 +1,6 @@
 //! Gathers everything that the checks of a switchover need: the HA data, and answers of servers and JobManagers.
 
-use super::kubernetes;
+use super::{kubernetes, stuck_standbys};
 use crate::cli::switchover::Switchover;
 use crate::cluster::address::host_of;
 use crate::cluster::hosts::published;
@@ -338,6 +338,8 @@ fn ask(
         let connections: BTreeSet<Connection> = all_connections.collect();
         reading.live.connections = connections.into_iter().collect();
     }
+
+    stuck_standbys::mark_standbys(reading, step);
 
     let queues = queues(&reading.cluster);
     let sessions: BTreeSet<i64> = queues.iter().filter_map(Queue::next).collect();

@@ -1,11 +1,12 @@
 //! How a switchover is shown to people.
 
 use super::situation::Situation;
+use crate::commands::host::Host;
 use crate::flink::version::Version;
 use crate::plan::switchover::outcome::{AttemptChange, SwitchoverResult};
 use crate::plan::switchover::progress::SwitchoverEvent;
 use crate::plan::switchover::{CheckResult, CheckStatus, ExpectedJob, Move, Party, Plan};
-use crate::report::{Section, Style, row};
+use crate::report::{Format, Section, Style, mask_and_escape, row};
 use crate::words::{counted, precise, running_text};
 
 /// The plan and its checks.
@@ -127,8 +128,26 @@ const MOST_COLUMNS: usize = 40;
 /// The bars begin here, unless the text is longer.
 const TEXT_WIDTH: usize = 58;
 
+/// Prints an event at once, if the output is for people.
+pub(super) fn print_event(
+    situation: &Situation<'_>,
+    at_ms: i64,
+    event: &SwitchoverEvent,
+    style: Style,
+    host: &mut Host<'_>,
+) {
+    if situation.args.format == Format::Text {
+        let _ = writeln!(
+            host.stdout,
+            "{}",
+            mask_and_escape(&line(at_ms, event, style))
+        );
+        let _ = host.stdout.flush();
+    }
+}
+
 /// A line of the timeline. A terminal also gets a bar for the time, for example `####.`.
-pub(crate) fn line(at_ms: i64, event: &SwitchoverEvent, style: Style) -> String {
+fn line(at_ms: i64, event: &SwitchoverEvent, style: Style) -> String {
     let time = precise(at_ms);
     let text = format!("{time:>8}  {}", event.words());
     // The blank, the line before the bar, and its end need three columns.
