@@ -30,6 +30,7 @@ pub mod secrets;
 mod shell_variables;
 pub mod source;
 mod span;
+pub mod template_branches;
 pub(crate) mod traced_text;
 pub mod value;
 pub mod yaml;

@@ -230,6 +230,7 @@ mod st018_fatal_upgrade;
 mod st019_unknown_upgrade;
 mod store;
 mod subject;
+mod template_lines;
 mod unread_options;
 mod unusable_storage;
 mod weaken;

@@ -3,12 +3,13 @@
 use super::subject::Subject;
 use super::{
     cf007_nested_block, cf019_unread_values, cf022_comments, cf023_nested_key, explained,
-    ky019_doubtful_flink_version, less_costly, old_files, unread_options,
+    ky019_doubtful_flink_version, less_costly, old_files, template_lines, unread_options,
 };
 use crate::report::Diagnostic;
 
 /// Removes the findings that another finding explains, and softens those that cost less in this file.
 pub(super) fn remove_or_soften(subject: &Subject<'_>, findings: &mut Vec<Diagnostic>) {
+    template_lines::silence(subject, findings);
     ky019_doubtful_flink_version::silence(subject, findings);
     cf007_nested_block::silence(subject.config, findings);
     cf019_unread_values::silence(subject, findings);

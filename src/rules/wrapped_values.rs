@@ -1,6 +1,7 @@
 //! Finds values that continue on the next lines of flink-conf.yaml. Flink ignores those lines.
 
 use super::subject::Subject;
+use crate::config::template_branches::is_statement;
 use crate::config::{Entry, NoteKind, Span, java};
 use crate::flink::catalogue::{KeyMeaning, meaning_of_key};
 
@@ -93,7 +94,8 @@ pub(super) fn are_in_text_blocks(
     places.all(|place| blocks.iter().any(|block| block.contains(&place.start)))
 }
 
-/// The number of lines that follow the entry directly and set no option themselves.
+/// The number of lines that follow the entry directly, and are neither options nor statements of a
+/// template.
 fn count_lines_below(subject: &Subject<'_>, entry: &Entry, lines: &[Span]) -> usize {
     let text = subject.source.text.as_str();
     let mut end = entry.value_span.end;
@@ -102,7 +104,8 @@ fn count_lines_below(subject: &Subject<'_>, entry: &Entry, lines: &[Span]) -> us
         let line_breaks = between.matches('\n').count();
         let is_below = line_breaks <= 1 && between.trim().is_empty();
         end = line.end;
-        is_below && !is_option(subject, &text[line.start..line.end])
+        let written = &text[line.start..line.end];
+        is_below && !is_option(subject, written) && !is_statement(written)
     };
     lines.iter().take(MAX_LINES).take_while(is_next).count()
 }

@@ -172,6 +172,7 @@ mod support;
 mod surroundings;
 mod switchover;
 mod table_passwords;
+mod template_branches;
 mod template_tokens;
 mod terminal;
 mod tmp_directories;

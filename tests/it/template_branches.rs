@@ -1,0 +1,80 @@
+//! Plain files that are templates, with conditions and comments.
+
+use crate::given_files::repository;
+use crate::plain_pods::findings;
+use crate::support::fctl;
+
+const FILE: &str = "flink-conf.yaml";
+const WITH_HA: &str = "high-availability: zookeeper\nhigh-availability.zookeeper.quorum: a:2181,b:2181,c:2181\n\
+    high-availability.cluster-id: /wren\nhigh-availability.storageDir: hdfs:///ha\n";
+
+/// The lines that begin a condition, its alternative, and its end.
+const LANGUAGES: [[&str; 3]; 4] = [
+    ["{% if ha %}", "{% else %}", "{% endif %}"],
+    ["{%- if ha -%}", "  {%- elif test %}", "{%- endif -%}"],
+    ["{{- if .ha }}", "{{- else }}", "{{- end }}"],
+    ["<% if @ha -%>", "<% else -%>", "<% end -%>"],
+];
+
+#[test]
+fn alternatives_do_not_contradict_each_other() {
+    for [begin, alternative, end] in LANGUAGES {
+        let text = format!("{begin}\n{WITH_HA}{alternative}\nhigh-availability: none\n{end}\n");
+        assert_eq!(findings(&[(FILE, &text)]), "", "{text}");
+    }
+}
+
+#[test]
+fn a_line_only_loses_against_one_that_is_always_beside_it() {
+    const ONE: &str = "parallelism.default: 2";
+    const OTHER: &str = "parallelism.default: 3";
+
+    for [begin, _, end] in LANGUAGES {
+        let inline = format!("{begin}{end}");
+        for (lines, is_reported) in [
+            ([ONE, begin, OTHER, end], false),
+            ([begin, ONE, end, OTHER], true),
+            ([begin, ONE, OTHER, end], true),
+            ([ONE, begin, end, OTHER], true),
+            ([ONE, &inline, OTHER, ""], true),
+        ] {
+            let found = findings(&[(FILE, &lines.join("\n"))]);
+            assert_eq!(found.contains("CF003"), is_reported, "{lines:?}: {found}");
+        }
+    }
+}
+
+#[test]
+fn a_wrong_value_in_a_branch_is_reported() {
+    let text = "{% if a %}\nrest.port: 80\n{% else %}\nrest.port: eighty\n{% endif %}\n";
+    assert!(findings(&[(FILE, text)]).contains("KY004"));
+}
+
+#[test]
+fn no_edit_of_a_template_is_safe() {
+    let text = "{% if a %}\nrest.port: 80\n{% else %}\nrest.port: 81\nparallelism.default:2\n{% endif %}\n";
+    let directory = repository(&[(FILE, text)]);
+    let diff = |flags: &[&str]| {
+        let arguments = [&["validate", FILE, "--diff"], flags].concat();
+        fctl(arguments).dir(directory.path()).run().stdout
+    };
+
+    assert_eq!(diff(&[]), "");
+    let with_unsafe = diff(&["--unsafe-fixes"]);
+    assert!(
+        with_unsafe.contains("+parallelism.default: 2"),
+        "{with_unsafe}"
+    );
+    assert!(!with_unsafe.contains("-rest.port: 80"), "{with_unsafe}");
+}
+
+#[test]
+fn a_comment_of_jinja_is_no_mistake() {
+    let text = "{# Managed by Salt.\n   Do not edit. #}\nparallelism.default: 2 {# see pillar #}\n";
+    assert_eq!(findings(&[(FILE, text)]), "");
+
+    for (line, rule) in [("rest.port:80", "CF001"), ("rest.port: x", "KY004")] {
+        let found = findings(&[(FILE, &format!("{text}{line}\n"))]);
+        assert!(found.contains(rule), "{line}: {found}");
+    }
+}
