@@ -2,9 +2,12 @@
 
 use super::origin::Setting;
 use super::version::Version;
-use super::{convert, options};
+use super::{convert, options, quorum};
 use crate::config::value::Duration;
 use crate::config::{Config, java};
+
+/// Stands for a quorum string with a login, and is malformed like it.
+const MASKED_LOGIN: &str = "******:******@******";
 
 /// The HA mode `kubernetes`, as versions before Flink 1.16 need it.
 pub const KUBERNETES_FACTORY: &str =
@@ -108,7 +111,7 @@ impl HaSettings {
         Self {
             mode: mode_text.clone().with(mode),
             mode_text: mode_text.value,
-            quorum: text(options::QUORUM),
+            quorum: without_cut_login(text(options::QUORUM), config, version),
             storage_dir: text(options::STORAGE_DIR),
             cluster_id: text(options::CLUSTER_ID).or_default_text("/default"),
             root: text(options::ROOT).or_default_text("/flink"),
@@ -118,6 +121,27 @@ impl HaSettings {
                 .is_some_and(|entry| entry.text().trim().eq_ignore_ascii_case("false")),
         }
     }
+}
+
+/// Replaces a malformed quorum string that a `#` has cut off inside of a password. The rest no longer
+/// looks like a login, so no other mask would cover it.
+fn without_cut_login(
+    setting: Setting<Option<String>>,
+    config: &Config,
+    version: Version,
+) -> Setting<Option<String>> {
+    let is_secret = setting
+        .entry()
+        .is_some_and(|index| config.entries[index].secret);
+    let is_malformed = |text: &str| {
+        let problems = quorum::read(text, version).problems;
+        problems.iter().any(|own| own.harm == quorum::Harm::Broken)
+    };
+
+    if is_secret && setting.value.as_deref().is_some_and(is_malformed) {
+        return setting.with(Some(MASKED_LOGIN.to_owned()));
+    }
+    setting
 }
 
 fn session_timeout(config: &Config, version: Version) -> Setting<i64> {

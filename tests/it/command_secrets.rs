@@ -121,3 +121,43 @@ fn an_argument_for_the_operator_can_look_like_a_flag() {
         .collect();
     assert_eq!(hidden, ["--abc1"]);
 }
+
+#[test]
+fn no_command_shows_a_login_without_a_name() {
+    let replicas = "replica.example.net:5432,".repeat(6);
+    for line in [
+        "wren.init: mysql -uroot -p\"a h7Kq2\" shop",
+        "wren.init: /usr/bin/mysqldump -ph7Kq2 shop",
+        "wren.init: curl -s --user=bob:h7Kq2 shop && redis-cli -h db -a h7Kq2",
+        &format!("wren.hosts: {replicas}bob:h7Kq2@db:5432"),
+        "high-availability.zookeeper.quorum: bob:h7Kq2#x@zk:2181",
+    ] {
+        let text = format!("high-availability: zookeeper\nrest.port: x\n{line}\n");
+        let directory = repository(&[("flink-conf.yaml", &text)]);
+
+        for command in [
+            "validate -v flink-conf.yaml",
+            "validate --format json flink-conf.yaml",
+            "config show flink-conf.yaml",
+            "config show --format json flink-conf.yaml",
+            "leader status --conf flink-conf.yaml",
+        ] {
+            let run = fctl(command.split(' ')).dir(directory.path()).run();
+            let output = run.stdout + &run.stderr;
+            assert!(output.contains("quorum"), "{command}: {output}");
+            assert!(!output.contains("h7Kq2"), "{command}: {output}");
+        }
+    }
+}
+
+#[test]
+fn a_dockerfile_shows_its_package_for_java() {
+    let text = "FROM python:3.7-slim-buster\nRUN apt-get update && apt-get install -y openjdk-11-jre-headless h7Kq2\n\
+                RUN pip install apache-flink==1.16.3\n";
+    let directory = repository(&[("Dockerfile", text)]);
+    let run = fctl(["validate", "Dockerfile"]).dir(directory.path()).run();
+    assert!(
+        run.stdout.contains("-y openjdk-11-jre-headless ******"),
+        "{run:#?}"
+    );
+}

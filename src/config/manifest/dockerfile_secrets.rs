@@ -93,11 +93,22 @@ fn is_known(word: &str) -> bool {
     SHOWN_WORDS
         .split(' ')
         .any(|known| known == word || word.strip_suffix(';') == Some(known))
+        || is_java_package(path)
         || path.strip_prefix("apache-flink==").is_some_and(is_plain)
         || SHOWN_PATHS
             .iter()
             .filter_map(|start| path.strip_prefix(start))
             .any(is_plain)
+}
+
+/// True for `default-jre` and `openjdk-17-jdk-headless`.
+fn is_java_package(word: &str) -> bool {
+    let parts: Vec<&str> = word.trim_end_matches("-headless").splitn(4, '-').collect();
+    match parts[..] {
+        ["default", "jdk" | "jre"] => true,
+        ["openjdk", version, "jdk" | "jre"] => version.parse::<u8>().is_ok(),
+        _ => false,
+    }
 }
 
 /// The parts of a place that no mark covers. `marks` are sorted.

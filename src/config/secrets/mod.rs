@@ -8,6 +8,7 @@ mod find;
 mod forms;
 mod generated;
 mod likely;
+mod logins;
 pub(super) mod names;
 pub(super) mod pairs;
 

@@ -5,6 +5,7 @@
 use super::find::{end_of_argument, mask_spans, merged, secrets};
 use super::generated::looks_generated;
 use super::likely::{QUOTES, first_word, is_likely_secret};
+use super::logins::find_logins;
 use super::names::HIDDEN;
 use crate::config::source::{Span, line_spans};
 
@@ -27,46 +28,9 @@ pub fn likely_secrets(text: &str) -> Vec<Span> {
         places.extend(place.into_iter().flat_map(|place| lines_of(text, place)));
     }
 
-    places.extend(mysql_logins(text));
+    places.extend(find_logins(text));
     places.extend(line_spans(text).filter_map(|line| random_comment(text, line)));
     merged(places)
-}
-
-/// The places of `user:password` in `user:password@tcp(host)`, wherever that stands in a line.
-fn mysql_logins(text: &str) -> impl Iterator<Item = Span> {
-    let mut searched = 0;
-    let is_before_server = |at: &usize| {
-        ["@tcp(", "@unix(", "@("]
-            .iter()
-            .any(|start| text[*at..].starts_with(start))
-    };
-    let ends = text.match_indices('@').map(|(at, _)| at);
-    ends.filter(is_before_server).filter_map(move |end| {
-        let word_start = searched + login_start(&text[searched..end]);
-        searched = end;
-
-        // The name in `NAME=user:password` is no secret.
-        let (with_user, _) = text[word_start..end].split_once(':').unwrap_or_default();
-        let start = word_start + with_user.rfind('=').map_or(0, |sign| sign + 1);
-        // A shell also has `@(`, in patterns.
-        (!with_user.is_empty() || !text[end..].starts_with("@(")).then(|| Span::new(start, end))
-    })
-}
-
-/// Where the login at the end of a text begins. A password with spaces has the colon in an earlier word.
-fn login_start(text: &str) -> usize {
-    let word_start = |end: usize| {
-        let before = text[..end].trim_end_matches(|c: char| !c.is_whitespace());
-        before.len()
-    };
-
-    let line_start = text.rfind('\n').map_or(0, |at| at + 1);
-    let colon = text[line_start..].rfind(':').map(|at| line_start + at);
-    let begins_password = |at: &usize| {
-        let password = &text[at + 1..];
-        !password.starts_with([' ', '/']) && !password.contains(" -")
-    };
-    word_start(colon.filter(begins_password).unwrap_or(text.len()))
 }
 
 /// The place of a random word that is a whole comment. People keep old keys in this way.
@@ -259,6 +223,7 @@ mod tests {
             "value: ",
             "\"=",
             "a:\r",
+            ",a:@",
             "{value: a, name: KEY}",
         ] {
             let places = likely_secrets(&piece.repeat(100_000));

@@ -1,0 +1,121 @@
+//! Finds logins that have no name in front of them, wherever they stand in a line.
+
+use super::find::end_of_argument;
+use super::likely::begins_with_login;
+use crate::config::source::{Span, line_spans};
+
+/// Clients, and the flags behind which they take a password.
+const CLIENTS: [(&str, &str); 3] = [
+    ("curl", "-u --user"),
+    (
+        "beeline mariadb mongo mongosh mysql mysqladmin mysqldump sshpass",
+        "-p",
+    ),
+    ("redis-cli", "-a"),
+];
+
+/// The places of all such logins and passwords.
+pub(super) fn find_logins(text: &str) -> Vec<Span> {
+    let mut places: Vec<Span> = mysql_logins(text).collect();
+    for line in line_spans(text) {
+        let whole = &text[line.start..line.end];
+        let in_line = logins_in_list(whole).chain(client_passwords(whole));
+        places.extend(in_line.map(|own| Span::new(line.start + own.start, line.start + own.end)));
+    }
+    places
+}
+
+/// The parts of a line between these signs, each with its offset.
+fn parts<'a>(line: &'a str, signs: &'a [char]) -> impl Iterator<Item = (usize, &'a str)> {
+    line.split(signs).scan(0, |next, part| {
+        let start = *next;
+        *next += part.len() + 1;
+        Some((start, part))
+    })
+}
+
+/// The places of `user:password` in `db1:5432,user:password@db2:5432`. Without the port, the item
+/// can be a label such as `owner:wren@shop`.
+fn logins_in_list(line: &str) -> impl Iterator<Item = Span> {
+    let items =
+        parts(line, &[',', ';', ' ']).filter(|(start, _)| line[..*start].ends_with([',', ';']));
+    items.filter_map(|(start, item)| {
+        let (login, server) = item.rsplit_once('@')?;
+        let (host, port) = server.split_once(':')?;
+        let is_digest = ["sha256", "sha512"].contains(&host);
+        (!is_digest && port.starts_with(|c: char| c.is_ascii_digit()) && begins_with_login(item))
+            .then(|| Span::new(start, start + login.len()))
+    })
+}
+
+/// The places of the passwords in `mysql -p"a b"` and `curl -u user:password`.
+fn client_passwords(line: &str) -> Vec<Span> {
+    let mut places: Vec<Span> = Vec::new();
+    let mut flags = "";
+
+    for (start, word) in parts(line, &[' ', '\t']) {
+        if word.is_empty() || places.last().is_some_and(|last| start < last.end) {
+            continue;
+        }
+
+        let program = word
+            .rsplit(['/', '"', '\'', '=', '('])
+            .next()
+            .unwrap_or(word);
+        let mut clients = CLIENTS.iter();
+        if let Some((_, own)) = clients.find(|(names, _)| names.split(' ').any(|n| n == program)) {
+            flags = own;
+        } else if ["&&", ";", "|", "||"].contains(&word) {
+            flags = "";
+        } else if let Some(flag) = flags.split_whitespace().find(|flag| is_flag(word, flag)) {
+            let value = line[start + flag.len()..].trim_start_matches([' ', '\t', '=']);
+            let value_start = line.len() - value.len();
+            let end = end_of_argument(line.as_bytes(), value_start);
+            places.push(Span::new(value_start, end));
+        }
+    }
+    places
+}
+
+/// True for `-p` and `-pVALUE`, and for `--user` and `--user=VALUE`.
+fn is_flag(word: &str, flag: &str) -> bool {
+    let rest = word.strip_prefix(flag);
+    rest.is_some_and(|rest| flag.len() == 2 || rest.is_empty() || rest.starts_with('='))
+}
+
+/// The places of `user:password` in `user:password@tcp(host)`, wherever that stands in a line.
+fn mysql_logins(text: &str) -> impl Iterator<Item = Span> {
+    let mut searched = 0;
+    let is_before_server = |at: &usize| {
+        ["@tcp(", "@unix(", "@("]
+            .iter()
+            .any(|start| text[*at..].starts_with(start))
+    };
+    let ends = text.match_indices('@').map(|(at, _)| at);
+    ends.filter(is_before_server).filter_map(move |end| {
+        let word_start = searched + login_start(&text[searched..end]);
+        searched = end;
+
+        // The name in `NAME=user:password` is no secret.
+        let (with_user, _) = text[word_start..end].split_once(':').unwrap_or_default();
+        let start = word_start + with_user.rfind('=').map_or(0, |sign| sign + 1);
+        // A shell also has `@(`, in patterns.
+        (!with_user.is_empty() || !text[end..].starts_with("@(")).then(|| Span::new(start, end))
+    })
+}
+
+/// Where the login at the end of a text begins. A password with spaces has the colon in an earlier word.
+fn login_start(text: &str) -> usize {
+    let word_start = |end: usize| {
+        let before = text[..end].trim_end_matches(|c: char| !c.is_whitespace());
+        before.len()
+    };
+
+    let line_start = text.rfind('\n').map_or(0, |at| at + 1);
+    let colon = text[line_start..].rfind(':').map(|at| line_start + at);
+    let begins_password = |at: &usize| {
+        let password = &text[at + 1..];
+        !password.starts_with([' ', '/']) && !password.contains(" -")
+    };
+    word_start(colon.filter(begins_password).unwrap_or(text.len()))
+}
