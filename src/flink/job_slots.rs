@@ -64,13 +64,48 @@ impl StreamingJobs {
     }
 }
 
-/// Replaces the constant in Python's `set_parallelism(WORKERS)` by its number. `None` unless the
-/// code assigns the constant once. `keeps_default` gets the name and the default of an environment
-/// variable.
+/// Replaces the name in the call that sets the parallelism by its number. `None` if the code does not
+/// show that number. `keeps_default` gets the name and the default of an environment variable.
 pub fn with_parallelism_number(
     code: &str,
     keeps_default: impl Fn(&str, &str) -> bool,
 ) -> Option<String> {
+    with_python_constant(code, keeps_default).or_else(|| with_jvm_variable(code))
+}
+
+/// For `setParallelism(workers)` in Java, Scala or Kotlin. The only other use of the name must be a
+/// declaration with a number, such as `int workers = 4;`.
+fn with_jvm_variable(code: &str) -> Option<String> {
+    let (name, _) = code.split_once(".setParallelism(")?.1.split_once(')')?;
+    let is_in_name = |c: char| c.is_alphanumeric() || c == '_';
+    let call = format!(".setParallelism({name})");
+    let without_calls = code.replace(&call, "");
+
+    let uses_name = |line: &&str| line.split(|c| !is_in_name(c)).any(|word| word == name);
+    let mut uses = without_calls.lines().filter(uses_name);
+    let (target, value) = uses
+        .next()
+        .filter(|_| uses.next().is_none())?
+        .split_once('=')?;
+
+    let words: Vec<&str> = target.split(':').next()?.split_whitespace().collect();
+    let [modifiers @ .., "int" | "Integer" | "val", declared] = &words[..] else {
+        return None;
+    };
+    // A framework, another class or a caller can change a field or a parameter.
+    let is_field = modifiers
+        .iter()
+        .any(|word| ["private", "protected", "public", "static"].contains(word));
+    let is_fixed = !is_field || modifiers.contains(&"final") || words.contains(&"val");
+
+    let statement = value.split("//").next()?.trim().trim_end_matches(';');
+    let number: u32 = statement.parse().ok()?;
+    (*declared == name && is_fixed && !target.contains(['(', '/']))
+        .then(|| code.replace(&call, &format!(".setParallelism({number})")))
+}
+
+/// For Python's `set_parallelism(WORKERS)`, if the code assigns the constant once.
+fn with_python_constant(code: &str, keeps_default: impl Fn(&str, &str) -> bool) -> Option<String> {
     let (name, _) = code.split_once(".set_parallelism(")?.1.split_once(')')?;
     let is_constant = !name.is_empty() && name.chars().all(|c| c.is_ascii_uppercase() || c == '_');
     let assignments = code.lines().filter_map(|line| line.split_once('='));

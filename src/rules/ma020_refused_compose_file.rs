@@ -28,7 +28,7 @@ Compose files that start Flink:
   an unknown `condition`, `restart: false`, or a number without quotes in `user`.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a file beside or above it can use
-  the names of other files.
+  the names of other files. For a service with `profiles`, this is a warning: Compose only refuses the file with that profile.
 - Services wait for each other in `depends_on`.
 - A variable is written as for Spring or a shell, such as `${PORT:8081}`, or has a blank in front of its `=`.
 - `container_name` is set for a service with several containers, or for two services. If a script or a page asks for several
@@ -142,6 +142,9 @@ const fn severity_of(refusal: &Refusal) -> Severity {
         Refusal::Undefined {
             may_be_part: true, ..
         } => Severity::Info,
+        Refusal::Undefined {
+            profile: Some(_), ..
+        } => Severity::Warning,
         _ => Severity::Error,
     }
 }
@@ -271,7 +274,13 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             name,
             defined,
             may_be_part,
-        } => undefined_message_and_help(service, section, name, defined, *may_be_part),
+            profile,
+        } => {
+            let (message, help) =
+                undefined_message_and_help(service, section, name, defined, *may_be_part);
+            let flag = profile.iter().map(|name| format!(" with `--profile {name}`"));
+            (message + &flag.collect::<String>(), help)
+        }
         Refusal::Image(fault) => image_message_and_help(fault, "Docker Compose"),
     }
 }

@@ -182,3 +182,27 @@ fn the_script_of_a_service_can_be_in_any_directory() {
     assert!(check("jobmanager"));
     assert!(!check("elsewhere"));
 }
+
+#[test]
+fn a_variable_in_java_counts_if_nothing_changes_it() {
+    for (declaration, is_fixed) in [
+        ("int width = 3;", true),
+        ("private static final int width = 3; // per topic", true),
+        ("val width: Int = 3", true),
+        ("int width = 2;", false),
+        ("int width = 3 - spare;", false),
+        ("int width = 3;\nif (small) width = 1;", false),
+        ("int width = 3; width--;", false),
+        ("public int width = 3;", false),
+        ("class Wren(val width: Int = 3)", false),
+        ("// int width = 3;", false),
+    ] {
+        let code = job(&format!("{declaration}\nenv.setParallelism(width);"));
+        let files = [RUN, ("Wren.java", &code)];
+        assert_eq!(
+            warns(&with_options(TWO_SLOTS, ""), &files),
+            is_fixed,
+            "{declaration}"
+        );
+    }
+}

@@ -84,3 +84,14 @@ fn a_client_in_a_pod_needs_the_address_too() {
         assert_silent("wren.yaml", &job(fields), "XF009");
     }
 }
+
+#[test]
+fn a_profile_does_not_hide_an_undefined_service() {
+    let shop = "  shop: {image: shop, profiles: [sales], depends_on: [db]}\n";
+    let message = "warning MA020: shop uses the service db, which does not exist: Docker Compose refuses the file with `--profile sales`";
+    assert_finding("MA020", &[(COMPOSE, &(cluster("") + shop))], message);
+
+    // A service without a profile makes Compose refuse the file in any case.
+    let text = cluster("") + shop + "  web: {image: web, depends_on: [db]}\n";
+    assert_finding("MA020", &[(COMPOSE, &text)], "error MA020: web uses");
+}

@@ -130,6 +130,32 @@ fn fctl_refuses_what_docker_compose_refuses() {
 
 #[test]
 #[ignore = "needs Docker Compose: tests/run oracle"]
+fn an_undefined_name_only_counts_with_the_profile() {
+    let scratch = crate::scratch();
+    let directory = scratch.path();
+
+    for field in [
+        "depends_on: [db]",
+        "networks: [back]",
+        "volumes: ['data:/data']",
+    ] {
+        let text = format!(
+            "services:\n  boss: {{image: flink}}\n  shop: {{image: flink, profiles: [a], {field}}}\n"
+        );
+        fs::write(directory.join("compose.yaml"), text).expect("a file");
+
+        for program in programs() {
+            let accepts = |flags: &[&str]| {
+                let arguments = [flags, &["-p", "test", "config", "-q"]].concat();
+                run(&program, &arguments, directory).status.success()
+            };
+            assert!(accepts(&[]) && !accepts(&["--profile", "a"]), "{field}");
+        }
+    }
+}
+
+#[test]
+#[ignore = "needs Docker Compose: tests/run oracle"]
 fn docker_compose_needs_each_named_file() {
     let scratch = crate::scratch();
     let directory = scratch.path();

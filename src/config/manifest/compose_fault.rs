@@ -18,6 +18,8 @@ pub enum Refusal {
         defined: Vec<String>,
         /// True if the file seems to be merged with others that fctl does not see.
         may_be_part: bool,
+        /// A profile that turns the service on. Without one of them, Compose accepts the file.
+        profile: Option<String>,
     },
     /// The schema does not have this key. `parent` is a text such as `the service jobmanager`.
     UnknownKey {

@@ -18,6 +18,9 @@ use std::collections::{HashMap, HashSet};
 /// At most this many parts of a file are searched.
 const MOST_PARTS: usize = 100_000;
 
+/// At most this many services are checked.
+const MOST_SERVICES: usize = 200;
+
 /// At most this many double keys or undefined names are reported.
 const MOST_NAMES: usize = 10;
 
@@ -68,6 +71,7 @@ fn add_further_uses(fault: &mut ContainerFault, services: Part<'_>) {
     // Services can share a place through an alias.
     let mut starts = HashSet::from([fault.place.start]);
     fault.other_places = active(services)
+        .chain(optional(services))
         .flat_map(|(_, service)| references(service))
         .filter(|reference| reference.section == *section && reference.name == *name)
         .map(|reference| reference.part.span())
@@ -120,11 +124,13 @@ fn undefined_names(root: Part<'_>, services: Part<'_>) -> Vec<(Refusal, Span)> {
     }
 
     let mut seen = HashSet::new();
-    let uses = active(services).flat_map(|(name, service)| {
-        references(service)
-            .into_iter()
-            .map(move |reference| (name, service, reference))
-    });
+    let uses = active(services)
+        .chain(optional(services))
+        .flat_map(|(name, service)| {
+            references(service)
+                .into_iter()
+                .map(move |reference| (name, service, reference))
+        });
     let undefined = uses.filter(|(_, _, reference)| {
         let section = root.get(reference.section);
         let is_defined = section.is_some_and(|section| section.get(&reference.name).is_some());
@@ -144,6 +150,7 @@ fn undefined_names(root: Part<'_>, services: Part<'_>) -> Vec<(Refusal, Span)> {
                 .filter(|name| !joined.contains(name))
                 .collect(),
             may_be_part: false,
+            profile: names(service, "profiles").map(resolved).next(),
         };
         Some((refusal, missing.part.span()))
     });
@@ -271,8 +278,14 @@ fn container_count(service: Part<'_>) -> u32 {
 
 /// The services without a profile. The others are only checked together with it.
 pub(super) fn active(services: Part<'_>) -> impl Iterator<Item = (Part<'_>, Part<'_>)> {
-    let services = services.pairs().take(200);
+    let services = services.pairs().take(MOST_SERVICES);
     services.filter(|(_, service)| service.get("profiles").is_none())
+}
+
+/// The services that only a profile turns on.
+fn optional(services: Part<'_>) -> impl Iterator<Item = (Part<'_>, Part<'_>)> {
+    let services = services.pairs().take(MOST_SERVICES);
+    services.filter(|(_, service)| service.get("profiles").is_some())
 }
 
 fn references(service: Part<'_>) -> Vec<Reference<'_>> {
@@ -401,7 +414,6 @@ mod tests {
     fn what_docker_compose_accepts() {
         for text in [
             "services: {a: {depends_on: [b]}, b: {profiles: [c]}}",
-            "services: {a: {profiles: [c], depends_on: [b]}}",
             "services: {a: {depends_on: [b]}}\ninclude: [c.yml]",
             "services: {a: {volumes_from: ['container:b']}}",
             "services: {a: {extends: {service: b, file: c.yml}}}",
