@@ -5,6 +5,7 @@ use crate::config::manifest::{FaultKind, path_of_file_uri};
 use crate::flink::options::{CHECKPOINTS, SAVEPOINTS};
 use crate::flink::target::Deployment;
 use crate::report::Severity;
+use std::path::Path;
 
 pub(super) static RULE: Rule = Rule {
     id: "CP010",
@@ -83,7 +84,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         findings
             .at(Severity::Warning, fault.place, message)
             .key(option)
-            .help(help_text(path));
+            .help(help_text(path) + &savepoints_hint_text(subject, path));
     }
 }
 
@@ -129,4 +130,14 @@ fn help_text(path: &str) -> String {
     format!(
         "mount the same volume at {path} into the JobManager and all TaskManagers; the user of each container, usually flink, must be able to write there (`fctl explain CP011`)"
     )
+}
+
+/// The end of the help if savepoints are in another local directory: only the first one is reported.
+fn savepoints_hint_text(subject: &Subject<'_>, reported: &str) -> String {
+    let entry = subject.set(SAVEPOINTS);
+    let path = entry.and_then(|entry| path_of_file_uri(entry.text().trim()));
+    match path.filter(|path| !Path::new(path).starts_with(reported)) {
+        Some(path) => format!("; they must share {path} for savepoints, too"),
+        None => String::new(),
+    }
 }

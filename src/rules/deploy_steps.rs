@@ -12,6 +12,9 @@ const HELM_SETTERS: [&str; 2] = ["--set", "helm_release"];
 /// Ansible's modules that add lines to a file.
 const LINE_MODULES: [&str; 2] = ["blockinfile", "lineinfile"];
 
+/// How nginx, Apache's server and oauth2-proxy name the server to which they forward requests.
+const PROXY_WORDS: [&str; 3] = ["ProxyPass", "proxy_pass", "upstream="];
+
 /// The types of file systems that several hosts can mount.
 const NETWORK_TYPES: [&str; 7] = ["ceph", "cifs", "efs", "glusterfs", "lustre", "nfs", "nfs4"];
 
@@ -36,6 +39,12 @@ pub(super) enum DeployStep {
     NetworkMounts(Vec<String>),
     /// sed writes another value for this option into this file.
     EditedOption { key: String, file: String },
+    /// Flux replaces the variable with this name before it applies the object.
+    FluxVariable(String),
+    /// `cat` joins the file with this name and another one.
+    JoinedFile(String),
+    /// A proxy forwards requests to this port of its own host.
+    Proxy(String),
 }
 
 /// A file that can have such a step.
@@ -48,10 +57,11 @@ pub(super) struct DeployFile {
 
 impl DeployFile {
     pub(super) fn new(name: &str, text: &str) -> Option<Self> {
-        let words: [&[&str]; 3] = [
+        let words: [&[&str]; 4] = [
             &HELM_SETTERS,
             &LINE_MODULES,
-            &["-D", ">>", "envsubst", "sed "],
+            &PROXY_WORDS,
+            &["-D", ">>", "cat ", "envsubst", "postBuild:", "sed "],
         ];
         let has_step = is_override(name)
             || name.ends_with(".py") && text.contains(".replace(")
@@ -92,6 +102,34 @@ impl DeployFile {
         targets.any(|target| file_name(target.trim_matches(['"', '\''])) == file)
     }
 
+    /// True for `cat base.yaml prod.yaml > flink-conf.yaml`, if `file` is one of the sources.
+    fn joins(&self, file: &str) -> bool {
+        let mut commands = self.text.split(['\n', ';', '&', '|']);
+        commands.any(|command| {
+            let Some((reading, _)) = command.split_once('>') else {
+                return false;
+            };
+            let behind_cat = reading.split_whitespace().skip_while(|word| *word != "cat");
+            // Neither a flag nor the `2` of `2>` is a file.
+            let is_source = |word: &&str| !word.starts_with('-') && word.parse::<u8>().is_err();
+            let sources: Vec<&str> = behind_cat.skip(1).filter(is_source).collect();
+            let is_file = |source: &&str| file_name(source.trim_matches(['"', '\''])) == file;
+            sources.len() > 1 && sources.iter().any(is_file)
+        })
+    }
+
+    fn forwards_to(&self, port: &str) -> bool {
+        let addresses = ["127.0.0.1", "localhost"].map(|host| format!("{host}:{port}"));
+        let is_address = |word: &str| addresses.iter().any(|address| address == word);
+
+        let lines = self.text.lines();
+        let mut rules = lines.filter(|line| contains_any(line, &PROXY_WORDS));
+        rules.any(|line| {
+            line.split(['/', ';', ' ', ',', ']', '"', '\''])
+                .any(is_address)
+        })
+    }
+
     fn mounts(&self, path: &str) -> bool {
         let mut words = self.text.split([' ', '\n', '"', '\'', ',', ']']);
         words.any(|word| {
@@ -103,7 +141,39 @@ impl DeployFile {
 }
 
 impl DeployStep {
-    pub(super) fn needed_by(subject: &Subject<'_>, finding: &Diagnostic) -> Option<Self> {
+    /// The steps of which each would remove the finding.
+    pub(super) fn needed_by(subject: &Subject<'_>, finding: &Diagnostic) -> Vec<Self> {
+        let place = finding.site.span();
+        let is_incomplete = subject.is_outside_containers() && finding.rests_on_missing;
+        let joined_file = is_incomplete
+            .then(|| Self::JoinedFile(file_name(subject.source.file_of(place)).to_owned()));
+
+        let is_in_object = finding.rule == "CF012" && subject.target.object.is_some();
+        let value = place
+            .filter(|_| is_in_object)
+            .map(|place| subject.source.slice(place));
+        let flux_variable = value
+            .and_then(|value| value.split_once("${"))
+            .map(|(_, rest)| Self::FluxVariable(first_name(rest).to_owned()));
+
+        let is_rest_api =
+            finding.rule == "MA001" && finding.key.as_deref() == Some("rest.bind-address");
+        let proxy = is_rest_api.then(|| {
+            let port = subject.config.get("rest.port");
+            Self::Proxy(port.map_or_else(|| "8081".to_owned(), |entry| entry.text()))
+        });
+
+        let steps = [
+            proxy,
+            Self::for_option(subject, finding),
+            joined_file,
+            flux_variable,
+        ];
+        steps.into_iter().flatten().collect()
+    }
+
+    /// The step that gives the option of a finding its value, or its volume.
+    fn for_option(subject: &Subject<'_>, finding: &Diagnostic) -> Option<Self> {
         let file = || file_name(subject.source.file_of(finding.site.span())).to_owned();
         let is_on_hosts = subject.is_outside_containers();
         if let Some((name, is_variable)) = placeholder_name(subject, finding) {
@@ -182,6 +252,20 @@ impl DeployStep {
                 is_override(&other.name) && other.mounts(path),
                 "mount a volume there",
             ),
+            Self::FluxVariable(name) => (
+                text.contains("postBuild:")
+                    && contains_any(
+                        text,
+                        &[
+                            "substituteFrom:",
+                            &format!(" {name}:"),
+                            &format!("{{{name}:"),
+                        ],
+                    ),
+                "make Flux replace this variable",
+            ),
+            Self::Proxy(port) => (other.forwards_to(port), "configure a proxy for this port"),
+            Self::JoinedFile(file) => (other.joins(file), "join this file with another one"),
         };
         has_step.then(|| format!("{} seems to {action}", other.name))
     }

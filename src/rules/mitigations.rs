@@ -58,9 +58,11 @@ pub fn soften_by_repository(
             mitigation.reason_in_file(subject).or_else(of_repository)
         });
         let of_step = || {
-            let step = DeployStep::needed_by(subject, finding)?;
-            let mut files = Option::as_ref(&repository)?.deploy_files.iter();
-            files.find_map(|file| step.reason_in(file))
+            let steps = DeployStep::needed_by(subject, finding);
+            steps.iter().find_map(|step| {
+                let mut files = Option::as_ref(&repository)?.deploy_files.iter();
+                files.find_map(|file| step.reason_in(file))
+            })
         };
 
         if let Some(reason) = reason.or_else(of_step) {

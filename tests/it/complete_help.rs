@@ -162,3 +162,13 @@ fn a_path_is_one_word_of_a_command() {
     expect!["create it first, in the directory of the compose file: `mkdir -p -m 775 './my state;date' && sudo chown 9999 './my state;date'`"].assert_eq(&with_volume("./my state;date"));
     expect!["build an image with `RUN install -d -o flink -g flink '/a;b'` (as root); if the volume exists already, run `chown flink:flink '/a;b'` as root in the container"].assert_eq(&with_volume("state"));
 }
+
+#[test]
+fn an_unshared_volume_names_the_savepoints_too() {
+    let text = "services:\n  boss:\n    image: flink:1.20.1\n    command: jobmanager\n    \
+        volumes: ['/mnt/a:/state', '/mnt/b:/saved']\n    environment:\n      FLINK_PROPERTIES: |\n        \
+        execution.checkpointing.interval: 1 min\n        state.checkpoints.dir: file:///state\n        \
+        state.savepoints.dir: file:///saved\n  worker: {image: 'flink:1.20.1', command: taskmanager}\n";
+    let hint = "they must share /saved for savepoints";
+    crate::setup_faults::assert_finding("CP010", &[("compose.yaml", text)], hint);
+}

@@ -284,3 +284,91 @@ fn a_password_can_have_the_marks_of_hiera() {
         assert_eq!(found.contains("KY006"), is_reported, "{value}: {found}");
     }
 }
+
+#[test]
+fn cat_can_join_a_file_with_another_one() {
+    for (script, is_reported) in [
+        (
+            "cat conf/flink-conf.yaml prod.yaml > /etc/flink.yaml",
+            false,
+        ),
+        ("cd conf && cat \"$STAGE\" \"flink-conf.yaml\" >out", false),
+        ("cat conf/flink-conf.yaml > /etc/flink.yaml", true),
+        ("cat conf/flink-conf.yaml 2> /dev/null", true),
+        ("cat a.yaml b.yaml > flink-conf.yaml", true),
+        ("cat conf/flink-conf.yaml conf/masters", true),
+    ] {
+        let found = findings(&[
+            ("conf/flink-conf.yaml", "high-availability: kubernetes\n"),
+            ("deploy.sh", script),
+        ]);
+        assert_eq!(found.contains("HA003"), is_reported, "{script}: {found}");
+    }
+}
+
+#[test]
+fn flux_can_replace_a_variable() {
+    let map = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: wren}\ndata:\n  flink-conf.yaml: |\n    \
+               s3.endpoint: minio-${stage}:9000\n";
+    for (spec, is_reported) in [
+        ("postBuild: {substitute: {stage: prod}}", false),
+        ("postBuild:\n    substitute:\n      stage: prod", false),
+        (
+            "postBuild: {substituteFrom: [{kind: Secret, name: a}]}",
+            false,
+        ),
+        ("postBuild: {substitute: {backstage: prod}}", true),
+        ("prune: true", true),
+    ] {
+        let flux = format!(
+            "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nspec:\n  {spec}\n"
+        );
+        let found = findings(&[("apps/wren.yaml", map), ("clusters/apps.yaml", &flux)]);
+        assert_eq!(found.contains("CF012"), is_reported, "{spec}: {found}");
+    }
+}
+
+#[test]
+fn a_proxy_can_serve_the_rest_api() {
+    let config = "jobmanager.rpc.address: jm\nrest.bind-address: 127.0.0.1\n";
+    for (name, text, is_reported) in [
+        (
+            "a.conf",
+            "location / { proxy_pass http://127.0.0.1:8081; }",
+            false,
+        ),
+        ("a.conf", "ProxyPass / http://localhost:8081/", false),
+        (
+            "a.sh",
+            "oauth2-proxy --upstream=http://127.0.0.1:8081",
+            false,
+        ),
+        ("a.conf", "# proxy_pass http://127.0.0.1:8081;", true),
+        ("a.conf", "proxy_pass http://127.0.0.1:3000;", true),
+        ("a.conf", "proxy_pass http://jm:8081;", true),
+    ] {
+        let found = findings(&[
+            ("conf/flink-conf.yaml", config),
+            ("conf/masters", "jm:8081\n"),
+            ("conf/workers", "w1\nw2\n"),
+            (name, text),
+        ]);
+        assert_eq!(found.contains("MA001"), is_reported, "{text}: {found}");
+    }
+}
+
+#[test]
+fn the_cluster_of_a_client_can_have_the_directory() {
+    for (lines, is_reported) in [
+        ("execution.target: remote", false),
+        (
+            "execution.target: remote\njobmanager.memory.process.size: 2g",
+            true,
+        ),
+        ("execution.target: yarn-session", true),
+    ] {
+        let config = format!("execution.checkpointing.interval: 1 min\n{lines}\n");
+        let found = findings(&[("flink-conf.yaml", &config)]);
+        assert_eq!(found.contains("CP001"), is_reported, "{lines}: {found}");
+    }
+}

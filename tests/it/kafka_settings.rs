@@ -171,6 +171,7 @@ fn an_argument_or_a_resource_replaces_a_default() {
             "flink run birds.jar \\\n  --bootstrap-server kafka:$PORT",
         ),
         ("a.sh", "curl $URL -d 'programArgs=--brokers $BROKERS'"),
+        ("jobs/app-conf.json", "{\"servers\": \"kafka:29092\"}"),
         (
             "src/main/resources/config.json",
             "{\"servers\": \"kafka:29092\"}",

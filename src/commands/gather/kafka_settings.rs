@@ -210,8 +210,10 @@ fn sets_other_variable(line: &str, variables: &BTreeSet<&str>) -> bool {
 }
 
 fn can_have_address(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
     // Other files with JSON are mostly data.
-    let is_setting = contains_any(&path.to_string_lossy(), &["/config", "/resources/"]);
+    let is_setting = contains_any(&path.to_string_lossy(), &["/config", "/resources/"])
+        || contains_any(&name, &["conf", "properties", "settings"]);
     can_configure_job(path)
         || has_extension(path, &["bat", "cfg"])
         || is_setting && has_extension(path, &["json"])
