@@ -168,7 +168,12 @@ fn every_switchover_says_if_it_cannot_read_the_log() {
     let flink = Cluster::set_up("1.14.6", &zookeeper.quorum(), setup);
     let job = flink.submit("orders");
     let scene = Scene::of(flink, job);
+    write_masters(&scene);
     let done = scene.done(&[NO_COOL_DOWN]);
+
+    let mut checks = done["data"]["checks"].as_array().expect("a list").iter();
+    let check = checks.find(|check| check["name"] == "standby-fits");
+    assert_eq!(check.expect("a check")["status"], "warn", "{done:#}");
 
     let timeline = done["data"]["timeline"].as_array().expect("a list");
     let last = timeline.last().expect("an event");

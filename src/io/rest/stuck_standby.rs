@@ -8,10 +8,7 @@ use crate::io::http;
 use reqwest::StatusCode;
 use std::time::{Duration, Instant};
 
-/// How long a standby must look stuck. One that has just got a new session needs a moment to find
-/// the leader.
-const PATIENCE: Duration = Duration::from_secs(10);
-const PAUSE: Duration = Duration::from_millis(500);
+const PAUSE: Duration = Duration::from_secs(1);
 
 /// What Curator logs in front of each new state.
 const STATE_CHANGE: &str = "State change: ";
@@ -34,16 +31,16 @@ pub enum StandbyHealth {
 }
 
 /// The longest time that [`ask`] takes.
-pub fn deadline(timeout: Duration) -> Duration {
-    PATIENCE + PAUSE + timeout * 3
+pub fn deadline(patience: Duration, timeout: Duration) -> Duration {
+    patience + PAUSE + timeout * 3
 }
 
-/// Asks the standby at `url` until it no longer looks stuck, or until [`PATIENCE`] is over.
-pub async fn ask(url: String, timeout: Duration) -> StandbyHealth {
+/// Asks the standby at `url` until it no longer looks stuck, or until `patience` is over.
+pub async fn ask(url: String, patience: Duration, timeout: Duration) -> StandbyHealth {
     let start = Instant::now();
     loop {
         let health = ask_once(url.trim_end_matches('/'), timeout).await;
-        if !matches!(health, StandbyHealth::Stuck(_)) || start.elapsed() >= PATIENCE {
+        if !matches!(health, StandbyHealth::Stuck(_)) || start.elapsed() >= patience {
             return health;
         }
         tokio::time::sleep(PAUSE).await;

@@ -214,7 +214,8 @@ start the leader's jobs. Otherwise it may crash as the next leader. fctl asks th
 the JobManager that does not fit, and start it with the right configuration.
 
 With ZooKeeper and Flink 1.12 to 1.14, fctl also reads the log of each standby. If the last `State change` there is
-`LOST`, that JobManager would start no job as the leader (CURATOR-525): restart it."),
+`LOST` or `SUSPENDED`, that JobManager has no connection, or believes so (CURATOR-525). It would start no job as the
+leader: restart it if that lasts. If fctl cannot read the log, it only warns."),
     check("api-rights", "rights", Weight::Always, on_kubernetes::api_rights,
         "the API server would refuse the change of the lease", "\
 On Kubernetes, you need the rights `get`, `list` and `update` on `configmaps` in the namespace of the cluster. fctl sends

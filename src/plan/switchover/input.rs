@@ -71,6 +71,8 @@ pub struct Facts {
     pub ports: Vec<(i64, String, Port)>,
     /// Whether each standby is alive, by session. A standby is missing here if that is not known.
     pub standbys: Vec<(i64, StandbyLife)>,
+    /// A sentence for each standby whose log fctl needs, but could not read.
+    pub standby_doubts: Vec<String>,
     /// The restart options that each job sets itself, by job id. A job is missing here if its job
     /// graph could not be read.
     pub job_options: BTreeMap<String, RestartOptions>,

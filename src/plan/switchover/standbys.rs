@@ -100,6 +100,10 @@ pub(super) fn standby_fits(input: &PlanInput<'_>, _: &[Move]) -> CheckOutcome {
         return fail(failures.join("; "));
     }
 
+    if !input.facts.standby_doubts.is_empty() {
+        return warn(input.facts.standby_doubts.join("; "));
+    }
+
     if standbys.is_empty() {
         let source = input
             .cluster

@@ -18,10 +18,12 @@ use crate::plan::switchover::progress::SwitchoverEvent;
 use crate::plan::switchover::{CheckStatus, Plan};
 use crate::report::Style;
 use crate::words::quoted;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// How long after its repeated write the old JobManager frees its slots at the latest (measured, `docs/measured.md`).
 const SLOTS_FREED: Duration = Duration::from_secs(2);
+/// How long an old leader with a new ZooKeeper session may need to find the new leader.
+const FINDING_LEADER: Duration = Duration::from_secs(10);
 /// Time for the reconnection before Flink repeats a write, and for the write itself.
 const RECONNECTION: Duration = Duration::from_secs(3);
 /// Flink's default for `high-availability.zookeeper.client.retry-wait`.
@@ -80,6 +82,18 @@ pub(super) fn check_attempt(
     }
 }
 
+/// True if the old leader waits in the queue after the switchover.
+pub(super) fn expects_standby(plan: &Plan) -> bool {
+    // In application mode, the old leader exits instead of waiting. One that does not respond may live, but it will not step
+    // down in order, and not queue again soon.
+    // ConfigMaps show no standby at all.
+    plan.method.steps_down
+        && !plan.method.by_lease
+        && !plan.crashed()
+        && !plan.has_status("application-mode", CheckStatus::Warn)
+        && !plan.has_status("leader-answers", CheckStatus::Fail)
+}
+
 /// Makes a switchover incomplete if an old leader waits again, but is stuck.
 pub(super) fn check_old_leaders(
     situation: &Situation<'_>,
@@ -88,23 +102,21 @@ pub(super) fn check_old_leaders(
     style: Style,
     host: &mut Host<'_>,
 ) {
-    let has_lost_session = plan.method.steps_down && !plan.method.by_lease && !plan.crashed();
-    let queued_ms = ran.first(|event| matches!(event, SwitchoverEvent::StandbyQueued { .. }));
-    let can_ask = situation
-        .reading
-        .live
-        .rest
-        .as_ref()
-        .is_some_and(stuck_standbys::can_be_stuck);
+    let rest = situation.reading.live.rest.as_ref();
+    let is_affected = rest.is_some_and(stuck_standbys::can_be_stuck) && expects_standby(plan);
     // While the new leader has a problem, each standby can answer HTTP 503.
-    if ran.ending != SwitchoverEnd::Done || !has_lost_session || queued_ms.is_none() || !can_ask {
+    if ran.ending != SwitchoverEnd::Done || !is_affected {
         return;
     }
 
+    let new_address = ran.leader.as_ref().map(|(_, address)| address.clone());
     for old_leader in plan.moves.iter().map(|planned| &planned.from) {
-        let health = match &old_leader.rest {
-            Some(url) => stuck_standbys::ask(url.clone(), situation.access.timeout),
-            None => StandbyHealth::Unknown("its REST API has no known address".to_owned()),
+        let start = Instant::now();
+        // Behind a load balancer, all JobManagers publish one address.
+        let url = old_leader.rest.clone();
+        let health = match url.filter(|url| new_address.as_deref() != Some(authority(url))) {
+            Some(url) => stuck_standbys::ask(url, FINDING_LEADER, situation.access.timeout),
+            None => StandbyHealth::Unknown("fctl knows no address of its own".to_owned()),
         };
 
         match health {
@@ -114,6 +126,8 @@ pub(super) fn check_old_leaders(
                 ran.missing.push(format!(
                     "the old leader {address} would start no job after the next failover: {evidence}; restart this JobManager"
                 ));
+                let waited_ms = i64::try_from(start.elapsed().as_millis()).unwrap_or(0);
+                ran.gave_up_ms = Some(ran.total_ms().saturating_add(waited_ms));
                 ran.ending = SwitchoverEnd::Incomplete;
             }
             StandbyHealth::Unknown(reason) => {

@@ -75,18 +75,9 @@ struct Follower<'a> {
 impl<'a> Follower<'a> {
     fn new(situation: &'a Situation<'a>, plan: &'a Plan, style: Style) -> Self {
         let args = situation.args;
-        // In application mode, the old leader exits instead of waiting. One that does not respond may live, but it will not step
-        // down in order, and not queue again soon.
-        // ConfigMaps show no standby at all.
-        let expects_standby = plan.method.steps_down
-            && !plan.method.by_lease
-            && !plan.crashed()
-            && !plan.has_status("application-mode", CheckStatus::Warn)
-            && !plan.has_status("leader-answers", CheckStatus::Fail);
-
         let wants = SwitchoverGoals {
             rest: !args.no_rest,
-            standby: expects_standby,
+            standby: super::after_act::expects_standby(plan),
             second_restart_ms: super::after_act::second_restart_ms(situation),
         };
 

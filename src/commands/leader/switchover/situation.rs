@@ -339,7 +339,7 @@ fn ask(
         reading.live.connections = connections.into_iter().collect();
     }
 
-    stuck_standbys::mark_standbys(reading, step);
+    let standby_doubts = stuck_standbys::mark_standbys(reading, step);
 
     let queues = queues(&reading.cluster);
     let sessions: BTreeSet<i64> = queues.iter().filter_map(Queue::next).collect();
@@ -356,6 +356,7 @@ fn ask(
     let lives = facts::check_standbys(standbys.collect(), answers.connections, servers, step);
     let facts = Facts {
         ports: answers.ports,
+        standby_doubts,
         standbys: runtimes.run(deadline, lives).unwrap_or_default(),
         ..Facts::default()
     };
