@@ -14,7 +14,7 @@ struct Branch {
 }
 
 /// The conditions of a text.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct Branches {
     /// For each line with a mark, its offset and the branches that are open behind it.
     changes: Vec<(usize, Vec<Branch>)>,
@@ -27,9 +27,8 @@ enum Mark {
 }
 
 impl Branches {
-    /// `None` for a text without conditions.
-    pub fn read(text: &str) -> Option<Self> {
-        memchr::memchr2(b'{', b'<', text.as_bytes())?;
+    /// Only a mark at the start of a line counts.
+    pub fn read(text: &str) -> Self {
         let marks = line_spans(text)
             .filter_map(|line| Some((line.start, mark_of(&text[line.start..line.end])?)));
 
@@ -47,7 +46,7 @@ impl Branches {
             }
             changes.push((start, open.iter().copied().take(MOST_LEVELS).collect()));
         }
-        (!changes.is_empty()).then_some(Self { changes })
+        Self { changes }
     }
 
     /// True if no file that the template becomes has the text at both offsets.
@@ -72,11 +71,34 @@ pub fn is_statement(line: &str) -> bool {
     line.trim_start().starts_with("{%") || mark_of(line).is_some()
 }
 
+/// True if a template can leave out lines of the text. This also sees forms that [`Branches`] cannot
+/// follow, such as a condition in the middle of a line.
+pub fn can_leave_out_lines(text: &str) -> bool {
+    /// The first words of statements in Go's and Terraform's templates.
+    const KEYWORDS: [&str; 7] = ["/*", "block ", "define ", "for ", "if ", "range ", "with "];
+
+    let has_keyword_behind = |opener: &str| {
+        let mut insides = text.split(opener).skip(1);
+        insides.any(|inside| {
+            let statement = inside.trim_start_matches(['-', '~', ' ']);
+            KEYWORDS.iter().any(|word| statement.starts_with(word))
+        })
+    };
+    let mut erb_tags = text.split("<%").skip(1);
+
+    memchr::memchr2(b'{', b'<', text.as_bytes()).is_some()
+        && (text.contains("{%")
+            || erb_tags.any(|inside| !inside.starts_with('='))
+            || has_keyword_behind("{{")
+            || has_keyword_behind("%{")
+            || !jinja_comments(text).is_empty())
+}
+
 /// What a line such as `{% else %}`, `{{- end }}` or `<% if x -%>` does.
 fn mark_of(line: &str) -> Option<Mark> {
     let mut openers = ["{%", "{{", "<%"].iter();
     let inner = openers.find_map(|opener| line.trim_start().strip_prefix(opener))?;
-    let words = inner.split(|c: char| !c.is_alphanumeric() && !"._".contains(c));
+    let words = inner.split(|c: char| !c.is_alphanumeric() && !"\"'._".contains(c));
     let mut words = words.filter(|word| !word.is_empty());
     let is_end = |word: &str| ["end", "endfor", "endif"].contains(&word);
 

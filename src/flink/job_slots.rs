@@ -82,11 +82,14 @@ fn with_jvm_variable(code: &str) -> Option<String> {
     let without_calls = code.replace(&call, "");
 
     let uses_name = |line: &&str| line.split(|c| !is_in_name(c)).any(|word| word == name);
-    let mut uses = without_calls.lines().filter(uses_name);
-    let (target, value) = uses
-        .next()
-        .filter(|_| uses.next().is_none())?
-        .split_once('=')?;
+    let lines: Vec<&str> = without_calls.lines().map(str::trim).collect();
+    let index = lines.iter().position(uses_name)?;
+    let (target, value) = lines[index].split_once('=')?;
+    let line_above = lines[..index].last().unwrap_or(&"");
+    let is_parameter = line_above.starts_with('@') || line_above.ends_with(['(', ',']);
+    if is_parameter || lines[index + 1..].iter().any(uses_name) {
+        return None;
+    }
 
     let words: Vec<&str> = target.split(':').next()?.split_whitespace().collect();
     let [modifiers @ .., "int" | "Integer" | "val", declared] = &words[..] else {

@@ -19,8 +19,10 @@ pub(super) static RULE: Rule = Rule {
 reported if the checkpoint storage is set, or if CP008 reports the state backend. An info if the code of a job in
 the same repository chooses the storage, and for a FlinkDeployment with `upgradeMode: stateless`. In a compose file, it is an
 info unless high availability, retained checkpoints or another state backend than `hashmap` show that the state matters. A
-search also gives an info for the unchanged example of the reactive mode from Flink's documentation. So does a
-client's file with `execution.target: remote` and no memory size for a JobManager.
+search also gives an info for the unchanged example of the reactive mode from Flink's documentation.
+
+A file with `execution.target: remote` and without memory sizes is for a client. The finding is an info there, because the
+cluster can have the directory.
 
 The rule also reports a compose file with a volume for checkpoints, if a job of the repository turns them on and fctl finds
 their directory in no job, script or setting. With such a job, it reports `rocksdb` as the state backend of a JobManager in a
@@ -123,13 +125,13 @@ fn severity(subject: &Subject<'_>) -> Severity {
     }
 }
 
-/// True for a plain file that submits to a running cluster, and has no option of a JobManager.
+/// True for a plain file that submits to a running cluster, and sizes no process.
 fn is_only_for_client(subject: &Subject<'_>) -> bool {
     let target = subject.config.get("execution.target");
     let mut entries = subject.written();
     subject.is_outside_containers()
         && target.is_some_and(|entry| entry.text().trim() == "remote")
-        && !entries.any(|entry| entry.key.starts_with("jobmanager.memory."))
+        && !entries.any(|entry| contains_any(&entry.key, &[".heap.", "manager.memory."]))
 }
 
 /// True for the ConfigMap for the reactive mode in Flink's documentation, which people copy with the others.

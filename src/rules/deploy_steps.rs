@@ -1,6 +1,7 @@
 //! The scripts and other files of a repository that complete a configuration when it is deployed.
 
 use super::ha007_local_storage_dir::local_paths;
+use super::less_costly::is_in_compose;
 use super::subject::Subject;
 use crate::config::manifest::{contains_any, file_name, path_of_file_uri};
 use crate::report::Diagnostic;
@@ -41,7 +42,7 @@ pub(super) enum DeployStep {
     EditedOption { key: String, file: String },
     /// Flux replaces the variable with this name before it applies the object.
     FluxVariable(String),
-    /// `cat` joins the file with this name and another one.
+    /// `cat` joins the file at this path and another one.
     JoinedFile(String),
     /// A proxy forwards requests to this port of its own host.
     Proxy(String),
@@ -102,19 +103,22 @@ impl DeployFile {
         targets.any(|target| file_name(target.trim_matches(['"', '\''])) == file)
     }
 
-    /// True for `cat base.yaml prod.yaml > flink-conf.yaml`, if `file` is one of the sources.
-    fn joins(&self, file: &str) -> bool {
-        let mut commands = self.text.split(['\n', ';', '&', '|']);
+    /// True for `cat base.yaml prod.yaml > flink-conf.yaml`, if one of the sources can be at `path`.
+    fn joins(&self, path: &str) -> bool {
+        let lines = self.text.lines().filter_map(|line| line.split(" #").next());
+        let mut commands = lines.flat_map(|line| line.split([';', '&', '|']));
         commands.any(|command| {
-            let Some((reading, _)) = command.split_once('>') else {
+            let unquoted = command.replace(['"', '\''], "");
+            let Some((reading, target)) = unquoted.split_once('>') else {
                 return false;
             };
+
             let behind_cat = reading.split_whitespace().skip_while(|word| *word != "cat");
-            // Neither a flag nor the `2` of `2>` is a file.
-            let is_source = |word: &&str| !word.starts_with('-') && word.parse::<u8>().is_err();
-            let sources: Vec<&str> = behind_cat.skip(1).filter(is_source).collect();
-            let is_file = |source: &&str| file_name(source.trim_matches(['"', '\''])) == file;
-            sources.len() > 1 && sources.iter().any(is_file)
+            let sources: Vec<&str> = behind_cat.skip(1).collect();
+            let target = target.split_whitespace().next().map_or("", file_name);
+            ["config.yaml", "flink-conf.yaml"].contains(&target)
+                && sources.len() > 1
+                && sources.iter().any(|source| can_be_same_file(source, path))
         })
     }
 
@@ -145,10 +149,15 @@ impl DeployStep {
     pub(super) fn needed_by(subject: &Subject<'_>, finding: &Diagnostic) -> Vec<Self> {
         let place = finding.site.span();
         let is_incomplete = subject.is_outside_containers() && finding.rests_on_missing;
-        let joined_file = is_incomplete
-            .then(|| Self::JoinedFile(file_name(subject.source.file_of(place)).to_owned()));
+        let joined_file =
+            is_incomplete.then(|| Self::JoinedFile(subject.source.file_of(place).to_owned()));
 
-        let is_in_object = finding.rule == "CF012" && subject.target.object.is_some();
+        let is_in_object = finding.rule == "CF012"
+            && subject.target.object.is_some()
+            && !subject
+                .source
+                .text
+                .contains("fluxcd.io/substitute: disabled");
         let value = place
             .filter(|_| is_in_object)
             .map(|place| subject.source.slice(place));
@@ -158,7 +167,8 @@ impl DeployStep {
 
         let is_rest_api =
             finding.rule == "MA001" && finding.key.as_deref() == Some("rest.bind-address");
-        let proxy = is_rest_api.then(|| {
+        // The containers of a pod share their loopback interface, but those of Compose do not.
+        let proxy = (is_rest_api && !is_in_compose(subject)).then(|| {
             let port = subject.config.get("rest.port");
             Self::Proxy(port.map_or_else(|| "8081".to_owned(), |entry| entry.text()))
         });
@@ -289,6 +299,14 @@ fn network_mounts<'a>(name: &str, text: &'a str) -> impl Iterator<Item = &'a str
         .filter(move |entry| words(entry).any(|word| NETWORK_TYPES.contains(&word)))
         .flat_map(words)
         .filter(|word| word.len() > 1 && word.starts_with('/'))
+}
+
+/// True if two paths have the same last parts, as far as both name them without variables.
+fn can_be_same_file(one: &str, other: &str) -> bool {
+    let is_known = |part: &&str| !part.starts_with('.') && !part.contains('$');
+    let [one, other] = [one, other].map(|path| path.rsplit('/').take_while(is_known));
+    let mut pairs = one.zip(other).peekable();
+    pairs.peek().is_some() && pairs.all(|(left, right)| left == right)
 }
 
 fn is_override(name: &str) -> bool {

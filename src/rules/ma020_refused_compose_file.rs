@@ -98,7 +98,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let FaultKind::RefusedFile(refusal) = &fault.kind else {
             continue;
         };
-        let (message, mut help) = message_and_help(refusal);
+        let (mut message, mut help) = message_and_help(refusal);
+        message += &profile_text(refusal);
         if !merged.is_empty() {
             let names: Vec<&str> = merged
                 .iter()
@@ -274,13 +275,8 @@ fn message_and_help(refusal: &Refusal) -> (String, String) {
             name,
             defined,
             may_be_part,
-            profile,
-        } => {
-            let (message, help) =
-                undefined_message_and_help(service, section, name, defined, *may_be_part);
-            let flag = profile.iter().map(|name| format!(" with `--profile {name}`"));
-            (message + &flag.collect::<String>(), help)
-        }
+            ..
+        } => undefined_message_and_help(service, section, name, defined, *may_be_part),
         Refusal::Image(fault) => image_message_and_help(fault, "Docker Compose"),
     }
 }
@@ -315,6 +311,17 @@ fn port_message_and_help(port: u16, [first, second]: &[String; 2]) -> (String, S
         ),
         "give one of them another number in front of the colon".to_owned(),
     )
+}
+
+/// `` with `--profile a` `` if Compose refuses the file only then.
+fn profile_text(refusal: &Refusal) -> String {
+    match refusal {
+        Refusal::Undefined {
+            profile: Some(name),
+            ..
+        } => format!(" with `--profile {name}`"),
+        _ => String::new(),
+    }
 }
 
 fn undefined_message_and_help(

@@ -13,9 +13,9 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 The slots of all TaskManagers in a compose file, and the jobs around it that read from Kafka or from a CDC table. The rule
 counts a fixed parallelism in a job, `parallelism.default`, the `INSERT` statements of an SQL file, and the jobs that the
-services submit when they start. A constant of the same file counts as fixed, and so does a local variable in Java that
-nothing else uses. In Python, the default for an environment variable counts, too, unless the compose file, a script or a
-file with variables can set another value.
+services submit when they start. In Java, Scala and Kotlin, a variable counts as fixed if the same file declares it with a
+number and uses it for nothing else. In Python, a constant counts. So does its default for an environment variable,
+unless the compose file, a script or a file with variables can set another value.
 
 The rule is silent if the files do not show the slots, if a script or a page scales a service, and with the adaptive
 scheduler. It leaves out batch jobs, and jobs that seem to run on the host or in a container of their own.

@@ -3,7 +3,7 @@
 use super::less_costly::make_info;
 use super::subject::Subject;
 use crate::config::Span;
-use crate::config::template_branches::{Branches, jinja_comments};
+use crate::config::template_branches::{Branches, can_leave_out_lines, jinja_comments};
 use crate::report::{Diagnostic, Severity};
 
 /// The rule that says that a later line wins.
@@ -14,21 +14,17 @@ const ABOUT_TWO_LINES: [&str; 7] = [
     "CF009", "HA001", "HA018", "KY007", "RS004", "RS005", "SE001",
 ];
 
-/// The rules that take a comment of Jinja for an option or a value.
-const ABOUT_SYNTAX: [&str; 3] = ["CF001", "CF005", "KY004"];
-
 pub(super) fn silence(subject: &Subject<'_>, findings: &mut Vec<Diagnostic>) {
-    if subject.is_embedded || findings.is_empty() {
+    let text = &subject.source.text;
+    if subject.is_embedded || findings.is_empty() || !can_leave_out_lines(text) {
         return;
     }
 
-    soften_comments(&subject.source.text, findings);
-    let Some(branches) = Branches::read(&subject.source.text) else {
-        return;
-    };
-
+    soften_comments(&jinja_comments(text), findings);
+    let branches = Branches::read(text);
     findings.retain(|finding| !needs_other_branch(&branches, finding));
-    // fctl has checked all branches as one file, so it cannot know what an edit does to each result.
+
+    // fctl has checked all lines as one file, so it cannot know what an edit does to each result.
     for fix in findings.iter_mut().filter_map(|f| f.fix.as_mut()) {
         fix.safe = false;
     }
@@ -50,19 +46,26 @@ fn needs_other_branch(branches: &Branches, finding: &Diagnostic) -> bool {
     }
 }
 
-fn soften_comments(text: &str, findings: &mut [Diagnostic]) {
-    let comments = std::cell::LazyCell::new(|| jinja_comments(text));
-    let touches_comment = |place: Span| {
-        let next = comments.partition_point(|comment| comment.end <= place.start);
-        comments.get(next).is_some_and(|own| own.start < place.end)
+fn soften_comments(comments: &[Span], findings: &mut [Diagnostic]) {
+    let is_in_comment = |offset: usize| {
+        let next = comments.partition_point(|comment| comment.end <= offset);
+        comments.get(next).is_some_and(|own| own.start <= offset)
     };
+    let begins_in_comment = |place: Span| is_in_comment(place.start);
 
-    for finding in findings {
-        if finding.severity != Severity::Info
-            && ABOUT_SYNTAX.contains(&finding.rule)
-            && finding.site.span().is_some_and(touches_comment)
-            && related_places(finding).all(touches_comment)
-        {
+    for finding in findings.iter_mut().filter(|f| f.severity != Severity::Info) {
+        let Some(own) = finding.site.span() else {
+            continue;
+        };
+
+        let is_about_comment = match finding.rule {
+            // Flink cuts `2 {# note #}` off behind the brace.
+            "CF005" | "KY004" => is_in_comment(own.end.saturating_sub(1)),
+            "CF001" => begins_in_comment(own) && related_places(finding).all(begins_in_comment),
+            LAST_LINE_WINS => related_places(finding).any(begins_in_comment),
+            _ => false,
+        };
+        if is_about_comment {
             make_info(finding, "Jinja removes the comment `{# ... #}`");
             finding.fix = None;
         }

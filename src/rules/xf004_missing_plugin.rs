@@ -122,7 +122,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             )
         } else {
             format!(
-                "set the variable ENABLE_BUILT_IN_PLUGINS of the containers to {}-VERSION.jar, with the exact version of the image, which its tag must name{}",
+                "set the variable ENABLE_BUILT_IN_PLUGINS of the containers to {}-VERSION.jar, with the exact version of the image; replace a tag such as `latest` by that version{}",
                 plugins[0],
                 start_script_text(subject)
             )

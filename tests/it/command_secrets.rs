@@ -130,6 +130,9 @@ fn no_command_shows_a_login_without_a_name() {
         "wren.init: /usr/bin/mysqldump -ph7Kq2 shop",
         "wren.init: curl -s --user=bob:h7Kq2 shop && redis-cli -h db -a h7Kq2",
         &format!("wren.hosts: {replicas}bob:h7Kq2@db:5432"),
+        "wren.hosts2: a:1, bob:h7Kq2@db:5432",
+        r#"wren.init: ["mysql", "-ph7Kq2 h7Kq2"] ["redis-cli", "-a", "h7Kq2"]"#,
+        r#"wren.init: true;mysql -e "select 1 ; select 2" -ph7Kq2&&`curl -su bob:h7Kq2`"#,
         "high-availability.zookeeper.quorum: bob:h7Kq2#x@zk:2181",
     ] {
         let text = format!("high-availability: zookeeper\nrest.port: x\n{line}\n");
@@ -160,4 +163,30 @@ fn a_dockerfile_shows_its_package_for_java() {
         run.stdout.contains("-y openjdk-11-jre-headless ******"),
         "{run:#?}"
     );
+}
+
+#[test]
+fn a_cut_login_that_looks_like_a_server_is_hidden() {
+    let text =
+        "high-availability: zookeeper\nhigh-availability.zookeeper.quorum: bob:4711#x@zk:2181\n";
+    let directory = repository(&[("flink-conf.yaml", text)]);
+    let run = fctl(["config", "show", "flink-conf.yaml"])
+        .dir(directory.path())
+        .run();
+    assert!(
+        run.stdout.contains("quorum") && !run.stdout.contains("4711"),
+        "{run:#?}"
+    );
+}
+
+#[test]
+fn the_flags_of_other_programs_stay_visible() {
+    for line in [
+        "mysql shop < a.sql; mkdir -p data",
+        "apt-get install curl -y&&useradd -u 9999 flink",
+        "docker run --name mysql -p 3306:3306 mysql:8",
+        "-Ddb.type=mysql -parallelism 4",
+    ] {
+        assert_eq!(fctl::config::secrets::likely_secrets(line), [], "{line}");
+    }
 }

@@ -288,15 +288,14 @@ fn a_password_can_have_the_marks_of_hiera() {
 #[test]
 fn cat_can_join_a_file_with_another_one() {
     for (script, is_reported) in [
-        (
-            "cat conf/flink-conf.yaml prod.yaml > /etc/flink.yaml",
-            false,
-        ),
-        ("cd conf && cat \"$STAGE\" \"flink-conf.yaml\" >out", false),
-        ("cat conf/flink-conf.yaml > /etc/flink.yaml", true),
-        ("cat conf/flink-conf.yaml 2> /dev/null", true),
+        ("cat conf/flink-conf.yaml a > /etc/flink-conf.yaml", false),
+        ("cat \"$HERE/flink-conf.yaml\" $STAGE >config.yaml", false),
+        ("cat conf/flink-conf.yaml > /etc/flink-conf.yaml", true),
+        ("cat dev/flink-conf.yaml a > /etc/flink-conf.yaml", true),
+        ("cat conf/flink-conf.yaml conf/masters 2>/dev/null", true),
+        ("cat conf/flink-conf.yaml log/* > bundle.txt", true),
+        ("cat conf/flink-conf.yaml # not > config.yaml", true),
         ("cat a.yaml b.yaml > flink-conf.yaml", true),
-        ("cat conf/flink-conf.yaml conf/masters", true),
     ] {
         let found = findings(&[
             ("conf/flink-conf.yaml", "high-availability: kubernetes\n"),
@@ -365,6 +364,7 @@ fn the_cluster_of_a_client_can_have_the_directory() {
             "execution.target: remote\njobmanager.memory.process.size: 2g",
             true,
         ),
+        ("execution.target: remote\njobmanager.heap.size: 2g", true),
         ("execution.target: yarn-session", true),
     ] {
         let config = format!("execution.checkpointing.interval: 1 min\n{lines}\n");

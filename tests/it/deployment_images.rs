@@ -277,7 +277,7 @@ fn the_dockerfile_decides_about_plugins() {
 
     expect![[r#"
         warning XF004: no plugin for s3a:// is installed: Flink cannot open this path
-          set the variable ENABLE_BUILT_IN_PLUGINS of the containers to flink-s3-fs-hadoop-VERSION.jar, with the exact version of the image, which its tag must name"#]].assert_eq(&with_step(""));
+          set the variable ENABLE_BUILT_IN_PLUGINS of the containers to flink-s3-fs-hadoop-VERSION.jar, with the exact version of the image; replace a tag such as `latest` by that version"#]].assert_eq(&with_step(""));
     assert_eq!(with_step(&RIGHT.replace("hadoop", "presto")), with_step(""));
     expect![[r#"
         warning XF004: no plugin for s3a:// is installed: Flink cannot open this path

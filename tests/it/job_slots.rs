@@ -195,6 +195,8 @@ fn a_variable_in_java_counts_if_nothing_changes_it() {
         ("int width = 3; width--;", false),
         ("public int width = 3;", false),
         ("class Wren(val width: Int = 3)", false),
+        ("class Wren(\n  val width: Int = 3\n)", false),
+        ("@Option(names = \"-p\")\nint width = 3;", false),
         ("// int width = 3;", false),
     ] {
         let code = job(&format!("{declaration}\nenv.setParallelism(width);"));

@@ -73,8 +73,30 @@ fn a_comment_of_jinja_is_no_mistake() {
     let text = "{# Managed by Salt.\n   Do not edit. #}\nparallelism.default: 2 {# see pillar #}\n";
     assert_eq!(findings(&[(FILE, text)]), "");
 
-    for (line, rule) in [("rest.port:80", "CF001"), ("rest.port: x", "KY004")] {
+    for (line, rule) in [("rest.port:80 {# a #}", "CF001"), ("rest.port: x", "KY004")] {
         let found = findings(&[(FILE, &format!("{text}{line}\n"))]);
         assert!(found.contains(rule), "{line}: {found}");
+    }
+}
+
+#[test]
+fn no_form_of_a_condition_loses_a_line() {
+    for (begin, end) in [
+        ("{#", "#}"),
+        ("{{/*", "*/}}"),
+        ("{% set a = 1 %}{% if big %}", "{% endif %}"),
+        ("rest.port: 8081 {% if big %}", "{% endif %}"),
+        ("# {% if big %}", "# {% endif %}"),
+        ("{{ if eq .role \"front-end\" }}", "{{ end }}"),
+        ("{{ define \"small\" }}", "{{ end }}"),
+        ("<% case size %>\n<% when 1 %>", "<% end %>"),
+        ("%{ if big ~}", "%{ endif ~}"),
+    ] {
+        let text = format!("parallelism.default: 8\n{begin}\nparallelism.default: 1\n{end}\n");
+        let directory = repository(&[(FILE, &text)]);
+        let run = fctl(["validate", FILE, "--diff"])
+            .dir(directory.path())
+            .run();
+        assert_eq!(run.stdout, "", "{text}");
     }
 }

@@ -165,7 +165,7 @@ fn the_arguments_of_a_script_in_a_pod_are_checked() {
         "correct the name: the most similar option of Flink 1.18 is `taskmanager.numberOfTaskSlots`"
     ]
     .assert_eq(&check("KY001", "taskmanager.numberOfTaskSlot=2"));
-    expect!["set the variable ENABLE_BUILT_IN_PLUGINS of the containers to flink-s3-fs-hadoop-VERSION.jar, with the exact version of the image, which its tag must name; only the image's start script reads it, so replace `command` by `args` such as `jobmanager`, without `start-foreground`"].assert_eq(&check("XF004", "state.checkpoints.dir=s3://a/b"));
+    expect!["set the variable ENABLE_BUILT_IN_PLUGINS of the containers to flink-s3-fs-hadoop-VERSION.jar, with the exact version of the image; replace a tag such as `latest` by that version; only the image's start script reads it, so replace `command` by `args` such as `jobmanager`, without `start-foreground`"].assert_eq(&check("XF004", "state.checkpoints.dir=s3://a/b"));
 }
 
 #[test]

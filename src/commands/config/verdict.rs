@@ -141,6 +141,15 @@ fn quorum_rows(loaded: &LoadedConfig) -> Vec<Vec<String>> {
         return vec![row(["quorum", "not set", explanation])];
     };
 
+    let mut entries = ha.quorum.entry().into_iter();
+    if entries.any(|index| loaded.config.entries[index].secret) {
+        return vec![row([
+            "quorum",
+            secrets::HIDDEN,
+            &origin_text(loaded, &ha.quorum),
+        ])];
+    }
+
     // Secrets are masked before the value is split: a part of a secret would not be recognised.
     let value = without_likely_secrets("quorum", &secrets::text(value));
     let quorum = quorum::read(&value, loaded.target.version);

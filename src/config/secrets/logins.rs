@@ -1,18 +1,19 @@
 //! Finds logins that have no name in front of them, wherever they stand in a line.
 
 use super::find::end_of_argument;
-use super::likely::begins_with_login;
+use super::likely::{QUOTES, begins_with_login};
 use crate::config::source::{Span, line_spans};
 
 /// Clients, and the flags behind which they take a password.
-const CLIENTS: [(&str, &str); 3] = [
-    ("curl", "-u --user"),
-    (
-        "beeline mariadb mongo mongosh mysql mysqladmin mysqldump sshpass",
-        "-p",
-    ),
+const CLIENTS: [(&str, &str); 4] = [
+    ("curl", "-U -su -u --proxy-user --user"),
+    ("mariadb mariadb-dump mysql mysqladmin mysqldump", "-p"),
+    ("beeline mongo mongosh sshpass", "-p"),
     ("redis-cli", "-a"),
 ];
+
+/// The signs that end a command of a shell.
+const COMMAND_ENDS: [char; 3] = [';', '&', '|'];
 
 /// The places of all such logins and passwords.
 pub(super) fn find_logins(text: &str) -> Vec<Span> {
@@ -37,8 +38,12 @@ fn parts<'a>(line: &'a str, signs: &'a [char]) -> impl Iterator<Item = (usize, &
 /// The places of `user:password` in `db1:5432,user:password@db2:5432`. Without the port, the item
 /// can be a label such as `owner:wren@shop`.
 fn logins_in_list(line: &str) -> impl Iterator<Item = Span> {
-    let items =
-        parts(line, &[',', ';', ' ']).filter(|(start, _)| line[..*start].ends_with([',', ';']));
+    let items = parts(line, &[',', ';', ' ']).filter(|(start, _)| {
+        line[..*start]
+            .strip_suffix(' ')
+            .unwrap_or(&line[..*start])
+            .ends_with([',', ';'])
+    });
     items.filter_map(|(start, item)| {
         let (login, server) = item.rsplit_once('@')?;
         let (host, port) = server.split_once(':')?;
@@ -51,30 +56,59 @@ fn logins_in_list(line: &str) -> impl Iterator<Item = Span> {
 /// The places of the passwords in `mysql -p"a b"` and `curl -u user:password`.
 fn client_passwords(line: &str) -> Vec<Span> {
     let mut places: Vec<Span> = Vec::new();
-    let mut flags = "";
+    let (mut flags, mut previous, mut is_in_quotes) = ("", "", false);
 
-    for (start, word) in parts(line, &[' ', '\t']) {
-        if word.is_empty() || places.last().is_some_and(|last| start < last.end) {
+    for (start, word) in parts(line, &[' ', '\t', ',', ';', '&', '|']) {
+        if line[..start].ends_with(COMMAND_ENDS) && !is_in_quotes {
+            flags = "";
+        }
+        is_in_quotes ^= word.matches(QUOTES).count() % 2 == 1;
+        if word.is_empty() {
             continue;
         }
 
-        let program = word
-            .rsplit(['/', '"', '\'', '=', '('])
-            .next()
-            .unwrap_or(word);
-        let mut clients = CLIENTS.iter();
-        if let Some((_, own)) = clients.find(|(names, _)| names.split(' ').any(|n| n == program)) {
-            flags = own;
-        } else if ["&&", ";", "|", "||"].contains(&word) {
-            flags = "";
-        } else if let Some(flag) = flags.split_whitespace().find(|flag| is_flag(word, flag)) {
-            let value = line[start + flag.len()..].trim_start_matches([' ', '\t', '=']);
-            let value_start = line.len() - value.len();
-            let end = end_of_argument(line.as_bytes(), value_start);
-            places.push(Span::new(value_start, end));
+        // The mask of `-pVALUE&&curl` also covers the next program.
+        let is_masked = places.last().is_some_and(|last| start < last.end);
+        let unquoted = word.trim_start_matches(QUOTES);
+        let mut own_flags = flags.split_whitespace();
+        if let Some(flag) = own_flags.find(|flag| !is_masked && is_flag(unquoted, flag)) {
+            let flag_end = start + (word.len() - unquoted.len()) + flag.len();
+            places.push(value_behind(line, start, flag_end));
+        } else if !previous.starts_with("--") || word.starts_with(QUOTES) {
+            // In `--name mysql`, the word is no program.
+            flags = password_flags(word).unwrap_or(flags);
         }
+        previous = word;
     }
     places
+}
+
+/// The flags for a password, if the word names a client.
+fn password_flags(word: &str) -> Option<&'static str> {
+    let mut names = word
+        .trim_end_matches(QUOTES)
+        .rsplit(['/', '"', '\'', '`', '=', '(']);
+    let program = names.next().filter(|_| !word.starts_with('-'))?;
+
+    let mut clients = CLIENTS.into_iter();
+    let client = clients.find(|(names, _)| names.split(' ').any(|name| name == program));
+    client.map(|(_, flags)| flags)
+}
+
+/// The value of the flag in the word that begins at `word_start`: the rest of that word, or the next one.
+fn value_behind(line: &str, word_start: usize, flag_end: usize) -> Span {
+    let rest = &line[flag_end..];
+    // In a list, the flag has quotes of its own: `"-p", "value"`.
+    let behind_item = rest
+        .strip_prefix(QUOTES)
+        .and_then(|own| own.strip_prefix(','));
+    let value = behind_item
+        .unwrap_or(rest)
+        .trim_start_matches([' ', '\t', '=']);
+
+    let start = line.len() - value.len();
+    let first = if start == flag_end { word_start } else { start };
+    Span::new(start, end_of_argument(line.as_bytes(), first).max(start))
 }
 
 /// True for `-p` and `-pVALUE`, and for `--user` and `--user=VALUE`.

@@ -224,6 +224,7 @@ mod tests {
             "\"=",
             "a:\r",
             ",a:@",
+            "curl -a\"",
             "{value: a, name: KEY}",
         ] {
             let places = likely_secrets(&piece.repeat(100_000));
