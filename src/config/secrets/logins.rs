@@ -20,6 +20,12 @@ pub(super) fn find_logins(text: &str) -> Vec<Span> {
     let mut places: Vec<Span> = mysql_logins(text).collect();
     for line in line_spans(text) {
         let whole = &text[line.start..line.end];
+        // Most lines have neither a login nor a flag, and need not be split into words.
+        let begins_flag = |(at, _): (usize, _)| !whole[..at].ends_with(char::is_alphanumeric);
+        if !whole.contains('@') && !whole.match_indices('-').any(begins_flag) {
+            continue;
+        }
+
         let in_line = logins_in_list(whole).chain(client_passwords(whole));
         places.extend(in_line.map(|own| Span::new(line.start + own.start, line.start + own.end)));
     }
@@ -38,12 +44,15 @@ fn parts<'a>(line: &'a str, signs: &'a [char]) -> impl Iterator<Item = (usize, &
 /// The places of `user:password` in `db1:5432,user:password@db2:5432`. Without the port, the item
 /// can be a label such as `owner:wren@shop`.
 fn logins_in_list(line: &str) -> impl Iterator<Item = Span> {
-    let items = parts(line, &[',', ';', ' ']).filter(|(start, _)| {
-        line[..*start]
+    let follows_item = |(start, _): &(usize, &str)| {
+        let before = &line[..*start];
+        before
             .strip_suffix(' ')
-            .unwrap_or(&line[..*start])
+            .unwrap_or(before)
             .ends_with([',', ';'])
-    });
+    };
+
+    let items = parts(line, &[',', ';', ' ']).filter(follows_item);
     items.filter_map(|(start, item)| {
         let (login, server) = item.rsplit_once('@')?;
         let (host, port) = server.split_once(':')?;
