@@ -129,6 +129,7 @@ fn no_command_shows_a_login_without_a_name() {
         "wren.init: mysql -uroot -p\"a h7Kq2\" shop",
         "wren.init: /usr/bin/mysqldump -ph7Kq2 shop",
         "wren.init: curl -s --user=bob:h7Kq2 shop && redis-cli -h db -a h7Kq2",
+        "wren.init: curl -fsSLu bob:h7Kq2 shop; curl -kubob:h7Kq2 shop; mysql -NBph7Kq2",
         &format!("wren.hosts: {replicas}bob:h7Kq2@db:5432"),
         "wren.hosts2: a:1, bob:h7Kq2@db:5432",
         r#"wren.init: ["mysql", "-ph7Kq2 h7Kq2"] ["redis-cli", "-a", "h7Kq2"]"#,
@@ -186,6 +187,7 @@ fn the_flags_of_other_programs_stay_visible() {
         "apt-get install curl -y&&useradd -u 9999 flink",
         "docker run --name mysql -p 3306:3306 mysql:8",
         "-Ddb.type=mysql -parallelism 4",
+        "curl -fsSLoutput.jar shop && mysql -Nuroot -hprod",
     ] {
         assert_eq!(fctl::config::secrets::likely_secrets(line), [], "{line}");
     }

@@ -4,13 +4,65 @@ use super::find::end_of_argument;
 use super::likely::{QUOTES, begins_with_login};
 use crate::config::source::{Span, line_spans};
 
-/// Clients, and the flags behind which they take a password.
-const CLIENTS: [(&str, &str); 4] = [
-    ("curl", "-U -su -u --proxy-user --user"),
-    ("mariadb mariadb-dump mysql mysqladmin mysqldump", "-p"),
-    ("beeline mongo mongosh sshpass", "-p"),
-    ("redis-cli", "-a"),
+/// Programs that take a password in their arguments.
+struct Client {
+    names: &'static str,
+    password_flags: &'static str,
+    /// The letters of the flags without a value. They can share a hyphen with the next flag.
+    switches: &'static str,
+}
+
+const CLIENTS: [Client; 4] = [
+    Client {
+        names: "curl",
+        password_flags: "-U -u --proxy-user --user",
+        switches: "#012346BGIJLNORSZafgijklnpqsv",
+    },
+    Client {
+        names: "mariadb mariadb-dump mysql mysqladmin mysqldump",
+        password_flags: "-p",
+        switches: "ABCEHLNRXbcdfnqstv",
+    },
+    Client {
+        names: "beeline mongo mongosh sshpass",
+        password_flags: "-p",
+        switches: "v",
+    },
+    Client {
+        names: "redis-cli",
+        password_flags: "-a",
+        switches: "",
+    },
 ];
+
+impl Client {
+    /// The client that a word such as `/usr/bin/curl` starts.
+    fn started_by(word: &str) -> Option<&'static Self> {
+        let mut names = word
+            .trim_end_matches(QUOTES)
+            .rsplit(['/', '"', '\'', '`', '=', '(']);
+        let program = names.next().filter(|_| !word.starts_with('-'))?;
+
+        let mut clients = CLIENTS.iter();
+        clients.find(|client| client.names.split(' ').any(|name| name == program))
+    }
+
+    /// Where the flag for a password ends in `-p`, `-pVALUE`, `-fsSLu`, `--user` or `--user=VALUE`.
+    fn flag_end(&self, word: &str) -> Option<usize> {
+        let letters = word.strip_prefix('-')?;
+        let behind_switches = letters.trim_start_matches(|c| self.switches.contains(c));
+
+        let rest = self.password_flags.split(' ').find_map(|flag| {
+            if flag.starts_with("--") {
+                let rest = word.strip_prefix(flag);
+                rest.filter(|rest| rest.is_empty() || rest.starts_with('='))
+            } else {
+                behind_switches.strip_prefix(&flag[1..])
+            }
+        });
+        rest.map(|rest| word.len() - rest.len())
+    }
+}
 
 /// The signs that end a command of a shell.
 const COMMAND_ENDS: [char; 3] = [';', '&', '|'];
@@ -65,11 +117,12 @@ fn logins_in_list(line: &str) -> impl Iterator<Item = Span> {
 /// The places of the passwords in `mysql -p"a b"` and `curl -u user:password`.
 fn client_passwords(line: &str) -> Vec<Span> {
     let mut places: Vec<Span> = Vec::new();
-    let (mut flags, mut previous, mut is_in_quotes) = ("", "", false);
+    let mut client: Option<&Client> = None;
+    let (mut previous, mut is_in_quotes) = ("", false);
 
     for (start, word) in parts(line, &[' ', '\t', ',', ';', '&', '|']) {
         if line[..start].ends_with(COMMAND_ENDS) && !is_in_quotes {
-            flags = "";
+            client = None;
         }
         is_in_quotes ^= word.matches(QUOTES).count() % 2 == 1;
         if word.is_empty() {
@@ -79,29 +132,16 @@ fn client_passwords(line: &str) -> Vec<Span> {
         // The mask of `-pVALUE&&curl` also covers the next program.
         let is_masked = places.last().is_some_and(|last| start < last.end);
         let unquoted = word.trim_start_matches(QUOTES);
-        let mut own_flags = flags.split_whitespace();
-        if let Some(flag) = own_flags.find(|flag| !is_masked && is_flag(unquoted, flag)) {
-            let flag_end = start + (word.len() - unquoted.len()) + flag.len();
+        if !is_masked && let Some(length) = client.and_then(|own| own.flag_end(unquoted)) {
+            let flag_end = start + (word.len() - unquoted.len()) + length;
             places.push(value_behind(line, start, flag_end));
         } else if !previous.starts_with("--") || word.starts_with(QUOTES) {
             // In `--name mysql`, the word is no program.
-            flags = password_flags(word).unwrap_or(flags);
+            client = Client::started_by(word).or(client);
         }
         previous = word;
     }
     places
-}
-
-/// The flags for a password, if the word names a client.
-fn password_flags(word: &str) -> Option<&'static str> {
-    let mut names = word
-        .trim_end_matches(QUOTES)
-        .rsplit(['/', '"', '\'', '`', '=', '(']);
-    let program = names.next().filter(|_| !word.starts_with('-'))?;
-
-    let mut clients = CLIENTS.into_iter();
-    let client = clients.find(|(names, _)| names.split(' ').any(|name| name == program));
-    client.map(|(_, flags)| flags)
 }
 
 /// The value of the flag in the word that begins at `word_start`: the rest of that word, or the next one.
@@ -118,12 +158,6 @@ fn value_behind(line: &str, word_start: usize, flag_end: usize) -> Span {
     let start = line.len() - value.len();
     let first = if start == flag_end { word_start } else { start };
     Span::new(start, end_of_argument(line.as_bytes(), first).max(start))
-}
-
-/// True for `-p` and `-pVALUE`, and for `--user` and `--user=VALUE`.
-fn is_flag(word: &str, flag: &str) -> bool {
-    let rest = word.strip_prefix(flag);
-    rest.is_some_and(|rest| flag.len() == 2 || rest.is_empty() || rest.starts_with('='))
 }
 
 /// The places of `user:password` in `user:password@tcp(host)`, wherever that stands in a line.
