@@ -3,7 +3,7 @@
 use super::source::{Span, line_spans};
 
 /// Further lines with conditions are ignored, and so are conditions that are nested deeper.
-const MOST_MARKS: usize = 10_000;
+const MOST_STATEMENTS: usize = 10_000;
 const MOST_LEVELS: usize = 16;
 
 /// One branch of a condition. Both are known by the offset of the line that opens them.
@@ -16,32 +16,33 @@ struct Branch {
 /// The conditions of a text.
 #[derive(Debug)]
 pub struct Branches {
-    /// For each line with a mark, its offset and the branches that are open behind it.
+    /// For each line with a statement, its offset and the branches that are open behind it.
     changes: Vec<(usize, Vec<Branch>)>,
 }
 
-enum Mark {
+/// What a statement does to a condition.
+enum Statement {
     Begin,
     Alternative,
     End,
 }
 
 impl Branches {
-    /// Only a mark at the start of a line counts.
+    /// Only a statement at the start of a line counts.
     pub fn read(text: &str) -> Self {
-        let marks = line_spans(text)
-            .filter_map(|line| Some((line.start, mark_of(&text[line.start..line.end])?)));
+        let statements = line_spans(text)
+            .filter_map(|line| Some((line.start, statement_of(&text[line.start..line.end])?)));
 
         let mut changes = Vec::new();
         let mut open: Vec<Branch> = Vec::new();
-        for (start, mark) in marks.take(MOST_MARKS) {
-            match (mark, open.last_mut()) {
-                (Mark::Begin, _) => open.push(Branch {
+        for (start, statement) in statements.take(MOST_STATEMENTS) {
+            match (statement, open.last_mut()) {
+                (Statement::Begin, _) => open.push(Branch {
                     condition: start,
                     start,
                 }),
-                (Mark::Alternative, Some(branch)) => branch.start = start,
-                (Mark::End, Some(_)) => drop(open.pop()),
+                (Statement::Alternative, Some(branch)) => branch.start = start,
+                (Statement::End, Some(_)) => drop(open.pop()),
                 (_, None) => continue,
             }
             changes.push((start, open.iter().copied().take(MOST_LEVELS).collect()));
@@ -68,7 +69,7 @@ impl Branches {
 
 /// True for a line that controls a template, and is no part of its result.
 pub fn is_statement(line: &str) -> bool {
-    line.trim_start().starts_with("{%") || mark_of(line).is_some()
+    line.trim_start().starts_with("{%") || statement_of(line).is_some()
 }
 
 /// True if a template can leave out lines of the text. This also sees forms that [`Branches`] cannot
@@ -95,7 +96,7 @@ pub fn can_leave_out_lines(text: &str) -> bool {
 }
 
 /// What a line such as `{% else %}`, `{{- end }}` or `<% if x -%>` does.
-fn mark_of(line: &str) -> Option<Mark> {
+fn statement_of(line: &str) -> Option<Statement> {
     let mut openers = ["{%", "{{", "<%"].iter();
     let inner = openers.find_map(|opener| line.trim_start().strip_prefix(opener))?;
     let words = inner.split(|c: char| !c.is_alphanumeric() && !"\"'._".contains(c));
@@ -104,16 +105,16 @@ fn mark_of(line: &str) -> Option<Mark> {
 
     let first = words.next()?;
     if is_end(first) {
-        return Some(Mark::End);
+        return Some(Statement::End);
     }
-    if ["elif", "else", "elsif"].contains(&first) {
-        return Some(Mark::Alternative);
+    if ["elif", "else", "elsif", "when"].contains(&first) {
+        return Some(Statement::Alternative);
     }
 
     // A loop can run without any round, too.
-    let begins = ["for", "if", "range", "unless", "with"].contains(&first)
+    let begins = ["case", "for", "if", "range", "unless", "with"].contains(&first)
         || words.clone().any(|word| word == "do");
-    (begins && !words.any(is_end)).then_some(Mark::Begin)
+    (begins && !words.any(is_end)).then_some(Statement::Begin)
 }
 
 /// The places of `{# ... #}`, in the order of the text.

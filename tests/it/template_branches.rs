@@ -9,11 +9,16 @@ const WITH_HA: &str = "high-availability: zookeeper\nhigh-availability.zookeeper
     high-availability.cluster-id: /wren\nhigh-availability.storageDir: hdfs:///ha\n";
 
 /// The lines that begin a condition, its alternative, and its end.
-const LANGUAGES: [[&str; 3]; 4] = [
+const LANGUAGES: [[&str; 3]; 5] = [
     ["{% if ha %}", "{% else %}", "{% endif %}"],
     ["{%- if ha -%}", "  {%- elif test %}", "{%- endif -%}"],
     ["{{- if .ha }}", "{{- else }}", "{{- end }}"],
     ["<% if @ha -%>", "<% else -%>", "<% end -%>"],
+    [
+        "<% case @size -%>\n<% when 1 -%>",
+        "<% when 2 -%>",
+        "<% end -%>",
+    ],
 ];
 
 #[test]
@@ -21,6 +26,37 @@ fn alternatives_do_not_contradict_each_other() {
     for [begin, alternative, end] in LANGUAGES {
         let text = format!("{begin}\n{WITH_HA}{alternative}\nhigh-availability: none\n{end}\n");
         assert_eq!(findings(&[(FILE, &text)]), "", "{text}");
+    }
+}
+
+#[test]
+fn no_rule_compares_two_alternatives() {
+    for (rule, common, one, other) in [
+        (
+            "KY007",
+            "",
+            "state.backend: rocksdb",
+            "state.backend.type: hashmap",
+        ),
+        (
+            "RS004",
+            "",
+            "restart-strategy.type: failure-rate",
+            "restart-strategy.fixed-delay.attempts: 3",
+        ),
+        (
+            "SE001",
+            WITH_HA,
+            "high-availability.zookeeper.client.acl: creator",
+            "zookeeper.sasl.disable: true",
+        ),
+    ] {
+        let plain = findings(&[(FILE, &format!("{common}{one}\n{other}\n"))]);
+        assert!(plain.contains(rule), "{rule}: {plain}");
+
+        let text = format!("{common}{{% if a %}}\n{one}\n{{% else %}}\n{other}\n{{% endif %}}\n");
+        let found = findings(&[(FILE, &text)]);
+        assert!(!found.contains(rule), "{found}");
     }
 }
 
