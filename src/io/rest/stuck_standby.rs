@@ -26,7 +26,7 @@ pub enum StandbyHealth {
     Well,
     /// It would start no job as the leader. The text says what shows that.
     Stuck(&'static str),
-    /// It is not known, for this reason.
+    /// fctl could not find out whether the standby is stuck. The text says why.
     Unknown(String),
 }
 

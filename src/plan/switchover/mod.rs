@@ -84,6 +84,17 @@ impl Plan {
             .is_some_and(|result| result.status == status)
     }
 
+    /// True if the old leader waits in the queue after the switchover.
+    pub fn expects_standby(&self) -> bool {
+        // ConfigMaps show no standby at all. In application mode, the old leader exits. One that does
+        // not respond may still run, but it does not queue again soon.
+        self.method.steps_down
+            && !self.method.by_lease
+            && !self.crashed()
+            && !self.has_status("application-mode", CheckStatus::Warn)
+            && !self.has_status("leader-answers", CheckStatus::Fail)
+    }
+
     /// The next leader in words, for example `jm2:8081` or `nobody`.
     pub fn successor(&self, of: &Move) -> String {
         if self.method.by_yarn {

@@ -2,7 +2,7 @@
 //! that the old leader may have written late.
 
 use super::situation::Situation;
-use super::{stuck_standbys, text};
+use super::{standby_check, text};
 use crate::cluster::address::authority;
 use crate::cluster::yarn::attempt_number;
 use crate::cluster::yarn::leader::PublishedLeader;
@@ -82,18 +82,6 @@ pub(super) fn check_attempt(
     }
 }
 
-/// True if the old leader waits in the queue after the switchover.
-pub(super) fn expects_standby(plan: &Plan) -> bool {
-    // In application mode, the old leader exits instead of waiting. One that does not respond may live, but it will not step
-    // down in order, and not queue again soon.
-    // ConfigMaps show no standby at all.
-    plan.method.steps_down
-        && !plan.method.by_lease
-        && !plan.crashed()
-        && !plan.has_status("application-mode", CheckStatus::Warn)
-        && !plan.has_status("leader-answers", CheckStatus::Fail)
-}
-
 /// Makes a switchover incomplete if an old leader waits again, but is stuck.
 pub(super) fn check_old_leaders(
     situation: &Situation<'_>,
@@ -103,7 +91,7 @@ pub(super) fn check_old_leaders(
     host: &mut Host<'_>,
 ) {
     let rest = situation.reading.live.rest.as_ref();
-    let is_affected = rest.is_some_and(stuck_standbys::can_be_stuck) && expects_standby(plan);
+    let is_affected = rest.is_some_and(standby_check::can_be_stuck) && plan.expects_standby();
     // While the new leader has a problem, each standby can answer HTTP 503.
     if ran.ending != SwitchoverEnd::Done || !is_affected {
         return;
@@ -115,8 +103,10 @@ pub(super) fn check_old_leaders(
         // Behind a load balancer, all JobManagers publish one address.
         let url = old_leader.rest.clone();
         let health = match url.filter(|url| new_address.as_deref() != Some(authority(url))) {
-            Some(url) => stuck_standbys::ask(url, FINDING_LEADER, situation.access.timeout),
-            None => StandbyHealth::Unknown("fctl knows no address of its own".to_owned()),
+            Some(url) => standby_check::ask(url, FINDING_LEADER, situation.access.timeout),
+            None => {
+                StandbyHealth::Unknown("fctl knows no REST address that only it has".to_owned())
+            }
         };
 
         match health {

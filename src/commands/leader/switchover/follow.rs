@@ -77,7 +77,7 @@ impl<'a> Follower<'a> {
         let args = situation.args;
         let wants = SwitchoverGoals {
             rest: !args.no_rest,
-            standby: super::after_act::expects_standby(plan),
+            standby: plan.expects_standby(),
             second_restart_ms: super::after_act::second_restart_ms(situation),
         };
 

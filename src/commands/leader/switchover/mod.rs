@@ -10,7 +10,7 @@ mod hook;
 mod kubernetes;
 mod orders;
 mod situation;
-mod stuck_standbys;
+mod standby_check;
 mod text;
 mod wait_until;
 

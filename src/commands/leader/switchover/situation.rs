@@ -1,6 +1,6 @@
 //! Gathers everything that the checks of a switchover need: the HA data, and answers of servers and JobManagers.
 
-use super::{kubernetes, stuck_standbys};
+use super::{kubernetes, standby_check};
 use crate::cli::switchover::Switchover;
 use crate::cluster::address::host_of;
 use crate::cluster::hosts::published;
@@ -339,7 +339,7 @@ fn ask(
         reading.live.connections = connections.into_iter().collect();
     }
 
-    let standby_doubts = stuck_standbys::mark_standbys(reading, step);
+    let standby_doubts = standby_check::mark_standbys(reading, step);
 
     let queues = queues(&reading.cluster);
     let sessions: BTreeSet<i64> = queues.iter().filter_map(Queue::next).collect();
