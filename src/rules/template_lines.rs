@@ -10,9 +10,10 @@ use crate::report::{Diagnostic, Severity};
 const LAST_LINE_WINS: &str = "CF003";
 
 /// The findings of these other rules need both their own line and the related ones.
-const ABOUT_TWO_LINES: [&str; 7] = [
-    "CF009", "HA001", "HA018", "KY007", "RS004", "RS005", "SE001",
-];
+const ABOUT_TWO_LINES: [&str; 6] = ["CF009", "HA001", "HA018", "KY007", "RS005", "SE001"];
+
+/// The rule that compares a line with that of the restart strategy.
+const UNUSED_PARAMETERS: &str = "RS004";
 
 pub(super) fn silence(subject: &Subject<'_>, findings: &mut Vec<Diagnostic>) {
     let text = &subject.source.text;
@@ -22,7 +23,7 @@ pub(super) fn silence(subject: &Subject<'_>, findings: &mut Vec<Diagnostic>) {
 
     soften_comments(&jinja_comments(text), findings);
     let branches = Branches::read(text);
-    findings.retain(|finding| !needs_other_branch(&branches, finding));
+    findings.retain(|finding| !needs_other_branch(subject, &branches, finding));
 
     // fctl has checked all lines as one file, so it cannot know what an edit does to each result.
     for fix in findings.iter_mut().filter_map(|f| f.fix.as_mut()) {
@@ -31,7 +32,7 @@ pub(super) fn silence(subject: &Subject<'_>, findings: &mut Vec<Diagnostic>) {
 }
 
 /// True if a finding compares its line with one that a result of the template may not have.
-fn needs_other_branch(branches: &Branches, finding: &Diagnostic) -> bool {
+fn needs_other_branch(subject: &Subject<'_>, branches: &Branches, finding: &Diagnostic) -> bool {
     let Some(own) = finding.site.span() else {
         return false;
     };
@@ -39,6 +40,11 @@ fn needs_other_branch(branches: &Branches, finding: &Diagnostic) -> bool {
     let mut others = related_places(finding);
     match finding.rule {
         LAST_LINE_WINS => others.any(|other| !branches.implies(own.start, other.start)),
+        UNUSED_PARAMETERS => subject
+            .entry(subject.settings.restart.configured.entry())
+            .is_some_and(|strategy| {
+                branches.exclude_each_other(own.start, strategy.key_span.start)
+            }),
         rule if ABOUT_TWO_LINES.contains(&rule) => {
             others.any(|other| branches.exclude_each_other(own.start, other.start))
         }

@@ -9,21 +9,21 @@ const WITH_HA: &str = "high-availability: zookeeper\nhigh-availability.zookeeper
     high-availability.cluster-id: /wren\nhigh-availability.storageDir: hdfs:///ha\n";
 
 /// The lines that begin a condition, its alternative, and its end.
-const LANGUAGES: [[&str; 3]; 5] = [
+const LANGUAGES: [[&str; 3]; 4] = [
     ["{% if ha %}", "{% else %}", "{% endif %}"],
     ["{%- if ha -%}", "  {%- elif test %}", "{%- endif -%}"],
     ["{{- if .ha }}", "{{- else }}", "{{- end }}"],
     ["<% if @ha -%>", "<% else -%>", "<% end -%>"],
-    [
-        "<% case @size -%>\n<% when 1 -%>",
-        "<% when 2 -%>",
-        "<% end -%>",
-    ],
 ];
 
 #[test]
 fn alternatives_do_not_contradict_each_other() {
-    for [begin, alternative, end] in LANGUAGES {
+    let case = [
+        "<% case @size -%>\n<% when 1 -%>",
+        "<% when 2 -%>",
+        "<% end -%>",
+    ];
+    for [begin, alternative, end] in LANGUAGES.into_iter().chain([case]) {
         let text = format!("{begin}\n{WITH_HA}{alternative}\nhigh-availability: none\n{end}\n");
         assert_eq!(findings(&[(FILE, &text)]), "", "{text}");
     }
