@@ -47,6 +47,8 @@ pub struct BuiltImage {
     pub entrypoint: Option<String>,
     /// The text of the last `CMD`.
     pub command: Option<String>,
+    /// The text behind `CMD` in the last `HEALTHCHECK`.
+    pub health_check: Option<String>,
     /// Each `USER`, with the number of required steps before it.
     user_changes: Vec<(usize, String)>,
     /// The working directory.
@@ -406,6 +408,10 @@ impl Stage {
             }
             "ENTRYPOINT" => self.image.entrypoint = Some(rest.to_owned()),
             "CMD" => self.image.command = Some(rest.to_owned()),
+            "HEALTHCHECK" => {
+                let command = rest.split_once("CMD ").map(|(_, command)| command.trim());
+                self.image.health_check = command.map(str::to_owned);
+            }
             "USER" => {
                 // Linux allows 32 characters for a user, and as many for a group.
                 let user = filled_in(rest, &self.variables).chars().take(65).collect();

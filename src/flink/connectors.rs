@@ -6,15 +6,18 @@ use crate::config::manifest::{JobNeed, contains_any};
 const JDBC: &str = "connector-jdbc";
 
 /// The value of `'connector'`, and a part of the name of each jar that has this connector.
-pub const SEPARATE_CONNECTORS: [(&str, &str); 8] = [
+pub const SEPARATE_CONNECTORS: [(&str, &str); 11] = [
     ("kafka", "connector-kafka"),
     ("upsert-kafka", "connector-kafka"),
     ("jdbc", JDBC),
     ("elasticsearch-7", "connector-elasticsearch"),
     ("mongodb-cdc", "connector-mongodb-cdc"),
     ("mysql-cdc", "connector-mysql-cdc"),
+    ("oracle-cdc", "connector-oracle-cdc"),
     ("postgres-cdc", "connector-postgres-cdc"),
     ("sqlserver-cdc", "connector-sqlserver-cdc"),
+    ("doris", "doris-connector"),
+    ("starrocks", "connector-starrocks"),
 ];
 
 /// True if a text in lower case names a jar, an artifact or a variable that can meet the need.
@@ -30,6 +33,8 @@ pub fn is_provided_in(need: JobNeed, text: &str) -> bool {
     match need {
         // Without any part, the missing connector is reported.
         JobNeed::JdbcPart(name) => has_jdbc_part(text, name) || !text.contains(JDBC),
+        // The jar for pipelines of Flink CDC can contain the connector.
+        JobNeed::Connector("doris") if text.contains("connector-doris") => true,
         JobNeed::Connector(name) => SEPARATE_CONNECTORS
             .iter()
             .any(|(known, jar)| *known == name && text.contains(jar)),

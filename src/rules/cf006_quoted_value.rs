@@ -73,6 +73,10 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         if meaning_of_key(&entry.key, subject.version()) == KeyMeaning::Unknown {
             continue;
         }
+        // Only a JobManager on YARN or native Kubernetes starts containers with these variables.
+        if entry.key.starts_with("containerized.") && is_only_for_processes_of_compose(subject) {
+            continue;
+        }
 
         let Span { start, end } = entry.value_span;
         let is_empty = end - start == 2;
@@ -119,6 +123,15 @@ fn is_appended_to_yaml(subject: &Subject<'_>) -> bool {
         && subject.version() >= Version::V1_19
         && images.peek().is_some()
         && images.all(|line| line.contains("bitnami"))
+}
+
+/// True if only JobManagers and TaskManagers of a compose file get the options. A client could start a
+/// cluster on YARN with them.
+fn is_only_for_processes_of_compose(subject: &Subject<'_>) -> bool {
+    let processes = &subject.target.started.processes;
+    subject.is_embedded
+        && !processes.is_empty()
+        && processes.iter().all(|process| process.service.is_some())
 }
 
 fn is_quoted(entry: &Entry) -> bool {

@@ -39,7 +39,8 @@ metadata:
 Write the same `namespace` into the `metadata` of all objects.
 
 ## Flink versions
-All. A warning if only one of the objects has a namespace, because `kubectl apply --namespace` can put both together.",
+All. A warning if only one of the objects has a namespace, because `kubectl apply --namespace` can put both together.
+It is an info if a script or a page of the repository has such a command with this namespace.",
     check: Check::Config(check),
 };
 

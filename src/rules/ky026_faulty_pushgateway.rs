@@ -17,8 +17,8 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 The options of Flink's `PrometheusPushGatewayReporter`:
 
-- `randomJobNameSuffix: false` in a configuration that several processes get. The rule is silent if `jobName` or `groupingKey` has a
-  variable or names a process, and if `hostUrl` has a path, because that can be another kind of server.
+- `randomJobNameSuffix: false` in a configuration that several processes get, or that one file repeats for them. The rule is silent if
+  `jobName` or `groupingKey` has a variable or names a process, and if `hostUrl` has a path, because that can be another kind of server.
 - An address that the Flink version does not read. Up to 1.14, Flink needs `host` and `port`. From 2.0 on, it needs `hostUrl`.
 - A `hostUrl` without `http://` or `https://`.
 
@@ -155,7 +155,39 @@ fn is_for_several_processes(reporter: &Reporter<'_>) -> bool {
         option.is_some_and(|option| ["groupingKey", "jobName"].contains(&option))
     });
     let is_alone = matches!(&processes[..], [only] if only.replica_count() < 2);
-    !has_own_name && !is_alone
+    !has_own_name && (!is_alone || is_repeated_for_task_manager(reporter))
+}
+
+/// True for a JobManager in a file with TaskManagers, if the file has these options several times, and
+/// always with the same values.
+fn is_repeated_for_task_manager(reporter: &Reporter<'_>) -> bool {
+    let subject = reporter.subject;
+    let lines_with = |name: &str| {
+        let start = format!("{}{name}:", reporter.prefix);
+        let lines = subject.source.text.lines().map(str::trim);
+        lines
+            .filter(|line| line.starts_with(&start))
+            .collect::<Vec<_>>()
+    };
+    let copy_count = lines_with("randomJobNameSuffix").len();
+    let is_always_equal = |name: &&str| {
+        let lines = lines_with(name);
+        lines.is_empty() || lines.len() == copy_count && lines.iter().all(|line| *line == lines[0])
+    };
+
+    let started = &subject.target.started;
+    started.job_manager_count() == 1
+        && started.task_manager_count() > 0
+        && copy_count > 1
+        && [
+            "groupingKey",
+            "host",
+            "hostUrl",
+            "jobName",
+            "randomJobNameSuffix",
+        ]
+        .iter()
+        .all(is_always_equal)
 }
 
 /// Also true for a word such as `POD_NAME`, which a script can replace.

@@ -40,6 +40,7 @@ The commands of containers with an image of the Flink project, and of services w
   Git repository does not have. The rule is silent if a script can copy Flink's jars there. It is also silent if `.gitignore`
   hides jars, unless the scripts only download named jars into the directory.
   With `env_file` or an image of somebody else, the finding is a warning.
+- A directory of a Git repository that is mounted at `/opt/flink` of Flink's image, has no `bin`, and gets none from a script.
 - A file beside a compose file that is mounted at a directory of the image, such as `./connector.jar:/opt/flink/lib`.
 - An `emptyDir` at `/opt/flink/lib` of a pod, if its init containers only download single jars with an image such as `busybox`,
   or only copy other files. If the pod calls `jobmanager.sh` or `taskmanager.sh` itself, the finding is a warning, with any image.
@@ -145,6 +146,10 @@ fn mount_texts(kind: &FaultKind) -> Option<(String, &str, &'static str)> {
                 "{directory} hides the jars in /opt/flink/lib, and is missing or has no flink-dist: Flink does not start"
             ),
             "mount the directory below Flink's own, for example at /opt/flink/lib/extra",
+        ),
+        FaultKind::HiddenHome { directory } => (
+            format!("{directory} hides all files in /opt/flink, and has no Flink of its own: the container exits at its start"),
+            "mount it at a directory that the image does not have, such as /opt/flink/usrlib, and correct the paths of its files",
         ),
         FaultKind::EmptyLib { .. } => (
             "this volume hides the jars in /opt/flink/lib, and nothing copies them into it: Flink does not start".to_owned(),

@@ -20,7 +20,7 @@ The `livenessProbe`, `startupProbe` and `readinessProbe` of containers with Flin
   random, too.
 - A TaskManager does not open port 8081 of the web UI. In a FlinkDeployment, it gets the probes of `spec.podTemplate`.
 - A port for metrics, such as 9249, needs a metrics reporter.
-- At port 8081, a JobManager has no `/health`, `/ready` or similar path.
+- At port 8081, a JobManager has no `/health`, `/ready` or similar path. This also counts for `curl --fail` and `wget` in `exec`.
 
 If several kinds of probes ask the same closed port, only one kind is reported.
 

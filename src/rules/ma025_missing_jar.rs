@@ -17,8 +17,9 @@ Compose files, and the repository around them:
 - A service mounts a jar into `/opt/flink/lib`, and the Git repository does not have it. The rule is silent if `.gitignore`
   hides the jar, or if a script, a build or a page can download jars.
 - A service gets a `.sql` file or a job for PyFlink, from a volume or its Dockerfile, or a command submits it. That file needs a
-  jar that no file of the repository names: a connector (Kafka, JDBC, Elasticsearch, CDC, Iceberg, Paimon), a format (Avro, ORC,
-  Parquet), the driver of MySQL or PostgreSQL, Hadoop for Iceberg, Paimon (tried up to 1.3), ORC or Parquet, or a plugin for a table on S3.
+  jar that no file of the repository names: a connector (Kafka, JDBC, Elasticsearch, CDC, Doris, StarRocks, Iceberg, Paimon), a format
+  (Avro, ORC, Parquet), the driver of MySQL or PostgreSQL, Hadoop for Iceberg, Paimon (tried up to 1.3), ORC or Parquet, or a plugin for a
+  table on S3.
   If the connector for JDBC comes in parts, a job needs both `core` and the part for its database.
   The rule is silent if the containers can get a directory of jars, or a jar whose contents fctl does not know. A directory below `lib` that
   nothing creates counts as empty. A file that another service gets, too, only counts if Flink alone gets it by its name.
@@ -165,6 +166,11 @@ fn artifact_name(need: JobNeed) -> Option<String> {
         JobNeed::Connector("mysql-cdc") => {
             "flink-sql-connector-mysql-cdc with mysql-connector-java 8.0.27".to_owned()
         }
+        JobNeed::Connector("oracle-cdc") => {
+            "flink-sql-connector-oracle-cdc with Oracle's driver".to_owned()
+        }
+        JobNeed::Connector("doris") => "flink-doris-connector-VERSION".to_owned(),
+        JobNeed::Connector("starrocks") => "flink-connector-starrocks".to_owned(),
         JobNeed::Connector("upsert-kafka") => "flink-sql-connector-kafka".to_owned(),
         JobNeed::Connector("elasticsearch-7") => "flink-sql-connector-elasticsearch7".to_owned(),
         JobNeed::Connector(name) => format!("flink-sql-connector-{name}"),

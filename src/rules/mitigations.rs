@@ -1,6 +1,7 @@
 //! Makes infos of findings that do no harm, according to the other files of the repository.
 
 use super::deploy_steps::DeployStep;
+use super::ha007_local_storage_dir::local_paths;
 use super::less_costly::{ABOUT_VOLUMES, FOR_PRODUCTION, is_in_compose, make_info};
 use super::ma001_loopback_address::has_one_task_manager;
 use super::repository_use::{RepositoryUse, Sign};
@@ -28,16 +29,61 @@ enum Mitigation {
     UnusedMasters {
         needs_yarn: bool,
     },
+    /// The namespace that only some objects have.
+    AppliedNamespace(String),
+    /// The local directories of a plain file.
+    SharedPaths {
+        paths: Vec<String>,
+        /// `kubectl create configmap --from-file` can give the file to pods.
+        may_be_for_pods: bool,
+    },
     DockerDesktop,
     ClusterInJob,
     ClusterRole,
-    NoCheckpoints,
-    NoKryo,
-    NoPrometheus,
-    NoResults,
-    NoS3,
-    NoSavepoints,
+    Unused(Feature),
     OwnBuild,
+}
+
+/// What a repository must use for a finding to do harm.
+enum Feature {
+    Checkpoints,
+    Kryo,
+    Prometheus,
+    Results,
+    S3,
+    Savepoints,
+}
+
+impl Feature {
+    /// Whether the repository does without it, and the words for that.
+    fn absence_in(&self, repository: &RepositoryUse) -> (bool, &'static str) {
+        match self {
+            Self::Checkpoints => (
+                repository.lacks(Sign::Checkpoints),
+                "the interval of checkpoints is commented out",
+            ),
+            Self::Kryo => (
+                repository.has(Sign::Job) && repository.lacks(Sign::Kryo),
+                "no job of the repository seems to have such a type",
+            ),
+            Self::Prometheus => (
+                repository.lacks(Sign::Prometheus),
+                "nothing in the repository reads these metrics",
+            ),
+            Self::Results => (
+                repository.lacks(Sign::Results),
+                "nothing in the repository asks for results",
+            ),
+            Self::S3 => (
+                repository.has(Sign::Job) && repository.lacks(Sign::S3),
+                "no job of the repository has a path on S3",
+            ),
+            Self::Savepoints => (
+                repository.lacks(Sign::Savepoints),
+                "nothing in the repository takes a savepoint",
+            ),
+        }
+    }
 }
 
 /// Reading a repository takes long, so `read` is only called if a finding depends on it. It returns
@@ -92,20 +138,31 @@ impl Mitigation {
                 && options::CHECKPOINTS.contains(&key)
                 && is_interval_commented_out(subject, finding) =>
             {
-                Some(Self::NoCheckpoints)
+                Some(Self::Unused(Feature::Checkpoints))
             }
             "CP011" if is_host_directory(subject, key) => Some(Self::DockerDesktop),
-            "HA007" if is_local && options::SAVEPOINTS.contains(&key) => Some(Self::NoSavepoints),
+            "HA007" if is_local && options::SAVEPOINTS.contains(&key) => {
+                Some(Self::Unused(Feature::Savepoints))
+            }
+            "HA007" if subject.is_outside_containers() => Some(Self::SharedPaths {
+                paths: local_paths(subject),
+                may_be_for_pods: subject.master_hosts().len() < 2,
+            }),
+            "KY020" if finding.severity == Severity::Warning => {
+                only_namespace(subject).map(Self::AppliedNamespace)
+            }
             "KY004" if subject.is_outside_containers() && is_new_choice(subject, key) => {
                 Some(Self::OwnBuild)
             }
             "HA031" => Some(Self::ClusterRole),
-            "KY017" if is_local => Some(Self::NoKryo),
-            "KY022" if is_local && is_local_prometheus(subject, key) => Some(Self::NoPrometheus),
+            "KY017" if is_local => Some(Self::Unused(Feature::Kryo)),
+            "KY022" if is_local && is_local_prometheus(subject, key) => {
+                Some(Self::Unused(Feature::Prometheus))
+            }
             "XF009" if key == "rest.address" => Some(Self::ClusterInJob),
-            "XF010" if is_local => Some(Self::NoS3),
+            "XF010" if is_local => Some(Self::Unused(Feature::S3)),
             "MA001" if key.starts_with("taskmanager.") && has_one_task_manager(subject) => {
-                Some(Self::NoResults)
+                Some(Self::Unused(Feature::Results))
             }
             rule if FOR_PRODUCTION.contains(&rule) => {
                 only_zookeeper(subject).map(Self::ZooKeeperInCompose)
@@ -128,11 +185,19 @@ impl Mitigation {
             line.trim_start_matches([' ', '-', '"', '\''])
                 .starts_with("${USERPROFILE}")
         };
-        (matches!(self, Self::DockerDesktop) && subject.source.text.lines().any(is_for_windows))
-            .then(|| {
+
+        let reason = match self {
+            Self::DockerDesktop if subject.source.text.lines().any(is_for_windows) => {
                 "`${USERPROFILE}` shows that the host has Windows, where each user can write"
-                    .to_owned()
-            })
+            }
+            Self::SharedPaths { paths, .. }
+                if paths.iter().all(|path| names_network_mount(path)) =>
+            {
+                "the name of the directory suggests a network file system"
+            }
+            _ => return None,
+        };
+        Some(reason.to_owned())
     }
 
     /// The end of a sentence. `None` if the repository does not show it.
@@ -155,6 +220,17 @@ impl Mitigation {
                 "a compose file starts this JobManager, and nothing calls start-cluster.sh",
             ),
             Self::UnusedMasters { needs_yarn } => other_starter(repository, *needs_yarn),
+            Self::AppliedNamespace(name) => (
+                repository.applies_in(name),
+                "a command of the repository applies manifests in this namespace",
+            ),
+            Self::SharedPaths {
+                paths,
+                may_be_for_pods,
+            } => (
+                *may_be_for_pods && paths.iter().all(|path| repository.shares(path)),
+                "the pods of the repository mount a volume there that they can share",
+            ),
             Self::DockerDesktop => (
                 repository.has(Sign::DockerDesktop) && repository.lacks(Sign::Linux),
                 "the repository is for Docker Desktop, which lets each user write",
@@ -167,37 +243,49 @@ impl Mitigation {
                 repository.has(Sign::ClusterRole),
                 "the repository seems to give Flink rights in all namespaces",
             ),
-            Self::NoCheckpoints => (
-                repository.lacks(Sign::Checkpoints),
-                "the interval of checkpoints is commented out",
-            ),
-            Self::NoKryo => (
-                repository.has(Sign::Job) && repository.lacks(Sign::Kryo),
-                "no job of the repository seems to have such a type",
-            ),
-            Self::NoPrometheus => (
-                repository.lacks(Sign::Prometheus),
-                "nothing in the repository reads these metrics",
-            ),
-            Self::NoResults => (
-                repository.lacks(Sign::Results),
-                "nothing in the repository asks for results",
-            ),
-            Self::NoS3 => (
-                repository.has(Sign::Job) && repository.lacks(Sign::S3),
-                "no job of the repository has a path on S3",
-            ),
             Self::OwnBuild => (
                 repository.has(Sign::OwnBuild),
                 "a script uses its own build of Flink, which can have further values",
             ),
-            Self::NoSavepoints => (
-                repository.lacks(Sign::Savepoints),
-                "nothing in the repository takes a savepoint",
-            ),
+            Self::Unused(feature) => feature.absence_in(repository),
         };
         is_shown.then(|| reason.to_owned())
     }
+}
+
+/// True for `/mnt/nfs/flink` and `/efs-data/ha`.
+fn names_network_mount(path: &str) -> bool {
+    const FILE_SYSTEMS: [&str; 8] = [
+        "cephfs",
+        "efs",
+        "glusterfs",
+        "gpfs",
+        "juicefs",
+        "lustre",
+        "nas",
+        "nfs",
+    ];
+
+    let mut words = path.split(|c: char| !c.is_ascii_alphabetic());
+    path.starts_with('/')
+        && words.any(|word| {
+            FILE_SYSTEMS
+                .iter()
+                .any(|name| name.eq_ignore_ascii_case(word))
+        })
+}
+
+/// The namespace of either a ConfigMap or its pods, if the other has none.
+fn only_namespace(subject: &Subject<'_>) -> Option<String> {
+    let mut faults = subject.target.started.faults.iter();
+    faults.find_map(|fault| match &fault.kind {
+        FaultKind::OtherNamespace {
+            pod_namespace,
+            config_map_namespace,
+            ..
+        } => pod_namespace.clone().xor(config_map_namespace.clone()),
+        _ => None,
+    })
 }
 
 /// True if an enum option has a value that is no typing error of one of its choices.

@@ -1,8 +1,9 @@
 //! What the files of a repository show about the way in which it uses Flink.
 
 use super::deploy_steps::DeployFile;
-use crate::config::manifest::{cluster_roles_for_ha, contains_any};
+use crate::config::manifest::{cluster_roles_for_ha, contains_any, shared_mount_paths};
 use std::collections::BTreeSet;
+use std::path::Path;
 
 /// The last minor version of Kubernetes that has the old API versions of Deployments.
 const LAST_OLD_KUBERNETES: u32 = 15;
@@ -97,6 +98,10 @@ pub struct RepositoryUse {
     kubernetes_versions: BTreeSet<u32>,
     /// The lines that give a directory with Flink's configuration to Apache Beam.
     beam_lines: Vec<String>,
+    /// The namespaces in which commands apply manifests.
+    namespaces: BTreeSet<String>,
+    /// Where the pods of manifests with a JobManager mount shared volumes.
+    shared_mounts: BTreeSet<String>,
     /// The names of the services in compose files.
     services: BTreeSet<String>,
     /// True if a file was not read, and so can have any sign.
@@ -153,6 +158,11 @@ impl RepositoryUse {
         let beam_lines = text.lines().filter(|line| names_beam_directory(line));
         self.beam_lines.extend(beam_lines.map(str::to_owned));
 
+        self.namespaces.extend(applied_namespaces(&text));
+        if ["yaml", "yml"].contains(&extension) {
+            self.shared_mounts.extend(shared_mount_paths(&uncommented));
+        }
+
         match extension {
             "java" | "kt" | "py" | "scala" | "sql" => {
                 self.signs.extend(signs_of_code(extension, &text));
@@ -208,6 +218,17 @@ impl RepositoryUse {
         names.any(|name| name == directory)
     }
 
+    /// True if a command applies manifests in this namespace.
+    pub(super) fn applies_in(&self, namespace: &str) -> bool {
+        self.namespaces.contains(namespace)
+    }
+
+    /// True if pods beside a JobManager mount a shared volume at or above the path.
+    pub(super) fn shares(&self, path: &str) -> bool {
+        let mut mounts = self.shared_mounts.iter();
+        mounts.any(|mount| Path::new(path).starts_with(mount))
+    }
+
     pub(super) fn has_service(&self, name: &str) -> bool {
         self.services.contains(&name.to_ascii_lowercase())
     }
@@ -239,6 +260,31 @@ fn names_in(object: &str) -> impl Iterator<Item = &str> {
     values
         .filter_map(|value| value.split(['\n', '}', ',']).next())
         .map(|name| name.trim_matches([' ', '"', '\r']))
+}
+
+/// `shop` for `kubectl apply -n shop -f .`, and for `kubectl config set-context --namespace=shop`.
+fn applied_namespaces(text: &str) -> impl Iterator<Item = String> {
+    let commands = text
+        .split("kubectl ")
+        .skip(1)
+        .filter_map(|rest| rest.split(['\n', '&', ';', '|', '`']).next());
+    commands.filter_map(|command| {
+        let words: Vec<&str> = command
+            .split([' ', '=', '"', '\'', '\r'])
+            .filter(|word| !word.is_empty())
+            .collect();
+        let has = |wanted: &[&str]| words.iter().any(|word| wanted.contains(word));
+        let is_local_file = has(&["-f", "--filename"]) && !command.contains("://");
+        let applies = has(&["set-context"]) || has(&["apply", "create"]) && is_local_file;
+
+        let flag = words
+            .iter()
+            .position(|word| ["-n", "--namespace"].contains(word))?;
+        words
+            .get(flag + 1)
+            .filter(|_| applies)
+            .map(|name| (*name).to_owned())
+    })
 }
 
 fn names_beam_directory(line: &str) -> bool {

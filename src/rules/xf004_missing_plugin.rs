@@ -2,8 +2,8 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
-use crate::config::manifest::{FaultKind, HADOOP_CLASSPATH, JobFault, MISPLACED_PLUGIN};
-use crate::flink::options::recovery_directories;
+use crate::config::manifest::{FaultKind, HADOOP_CLASSPATH, JobFault, MISPLACED_PLUGIN, Role};
+use crate::flink::options::{CHECKPOINTS, recovery_directories};
 use crate::flink::path::Path;
 use crate::flink::target::Completeness;
 use crate::flink::version::Version;
@@ -27,7 +27,8 @@ HDFS needs Hadoop's jars. The images have none, so the variable `HADOOP_CLASSPAT
 is silent about HDFS, because that variable can be set where the process is started. A fixed `hdfs://` path for checkpoints also
 counts in the code of a job that a command submits to the cluster of a compose file.
 
-In a compose file, the TaskManagers need the plugin for the checkpoints, too. For pods, fctl checks only the JobManager.
+The TaskManagers need the plugin for the checkpoints, too. fctl checks those of a compose file, and pods that get the same
+ConfigMap as their JobManager.
 
 ## Why it matters
 `Could not find a file system implementation for scheme 's3'`: the JobManager does not start, or each job with
@@ -78,6 +79,8 @@ pub fn has_plugin(scheme: &str, version: Version) -> bool {
     version >= Version::V1_15 || !["gs", "abfs", "abfss"].contains(&scheme)
 }
 
+const SAME_PLUGIN_HELP: &str = "the plugin in the same way as the JobManager: with ENABLE_BUILT_IN_PLUGINS, its image or a volume";
+
 fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     report_jobs(subject, findings);
     report_task_managers(subject, findings);
@@ -104,7 +107,11 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let Some(plugins) = plugins_for(&scheme, subject.version()) else {
             continue;
         };
-        if opens_with_hadoop(subject, &scheme) || has_jar(jars, &scheme, plugins) {
+        if opens_with_hadoop(subject, &scheme) {
+            continue;
+        }
+        if has_jar(jars, &scheme, plugins) {
+            report_task_manager_pods(subject, findings, entry, &scheme);
             continue;
         }
 
@@ -175,8 +182,35 @@ fn report_task_managers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             findings
                 .at(Severity::Warning, fault.place, message)
                 .also(fault.other_places.iter().copied(), "the same here")
-                .help("give it the plugin in the same way as the JobManager: with ENABLE_BUILT_IN_PLUGINS, its image or a volume");
+                .help(format!("give it {SAME_PLUGIN_HELP}"));
         }
+    }
+}
+
+/// Reports the directory for checkpoints, if a pod with this configuration lacks the JobManager's plugin.
+fn report_task_manager_pods(
+    subject: &Subject<'_>,
+    findings: &mut Findings<'_>,
+    entry: &Entry,
+    scheme: &str,
+) {
+    let plugins = plugins_for(scheme, subject.version()).unwrap_or_default();
+    let lacks_plugin = subject.target.started.processes.iter().any(|process| {
+        let is_pod = process.role == Role::TaskManager && process.service.is_none();
+        is_pod
+            && process
+                .plugins
+                .as_ref()
+                .is_some_and(|jars| !has_jar(jars, scheme, plugins))
+    });
+
+    if lacks_plugin && CHECKPOINTS.contains(&entry.key.as_str()) {
+        let message = format!(
+            "only the JobManager has the plugin for {scheme}:// paths: jobs with checkpoints fail on the TaskManagers"
+        );
+        findings
+            .value(Severity::Warning, entry, message)
+            .help(format!("give the TaskManagers {SAME_PLUGIN_HELP}"));
     }
 }
 

@@ -4,6 +4,7 @@ use super::keys::may_use_presto;
 use super::xf010_minio::{check_minio, check_provider};
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Entry;
+use crate::config::manifest::contains_any;
 use crate::config::masters::is_loopback;
 use crate::flink::options::{STORAGE_DIR, recovery_directories};
 use crate::flink::path::Path;
@@ -183,5 +184,27 @@ fn check_loopback(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     );
     findings
         .value(Severity::Warning, entry, message)
-        .help("use the name of the store's service as the host, such as minio; for a store elsewhere, use an address that the container can reach");
+        .help(format!(
+            "use the name of the store's service as the host, such as minio; for a store elsewhere, use an address that the container can reach{}",
+            further_options_text(subject)
+        ));
+}
+
+/// "; MinIO also needs ...", if the file has MinIO and does not mention these options.
+fn further_options_text(subject: &Subject<'_>) -> &'static str {
+    let text = subject.source.text.to_lowercase();
+    let has_keys = contains_any(&text, &["access-key", "access.key", "aws_", "credential"]);
+
+    match (
+        text.contains("path.style") || text.contains("path-style"),
+        has_keys,
+    ) {
+        _ if !text.contains("minio") => "",
+        (true, true) => "",
+        (false, true) => "; MinIO also needs `s3.path.style.access: true`",
+        (true, false) => "; MinIO also needs s3.access-key and s3.secret-key",
+        (false, false) => {
+            "; MinIO also needs `s3.path.style.access: true`, s3.access-key and s3.secret-key"
+        }
+    }
 }

@@ -1,8 +1,11 @@
 //! Compose files that another one includes, or that a script merges with others.
 
+use crate::plain_pods::findings;
 use crate::setup_faults::assert_finding;
 
 const PART: &str = "flink/compose.yaml";
+const CALLS_BOSS: &str = "environment: [JOB_MANAGER_RPC_ADDRESS=boss]";
+const CALLS_LEADER: &str = "environment: [JOB_MANAGER_RPC_ADDRESS=leader]";
 const NO_ADDRESS: &str = "has no address of the JobManager";
 
 fn cluster(worker_lines: &str) -> String {
@@ -37,7 +40,7 @@ fn another_file_can_change_an_included_service() {
 
 #[test]
 fn the_including_file_can_have_further_hosts() {
-    let part = cluster("environment: [JOB_MANAGER_RPC_ADDRESS=leader]");
+    let part = cluster(CALLS_LEADER);
     assert_finding("XF009", &[(PART, &part)], "no service is called leader");
 
     let main = "include:\n  - flink/compose.yaml\nservices:\n  leader: {image: proxy}\n";
@@ -136,5 +139,61 @@ fn the_repository_must_have_each_named_file() {
     for path in ["oci://shop/base:1", "${BASE}/base.yaml", "/etc/base.yaml"] {
         let part = format!("{}include: ['{path}']", cluster(""));
         assert_finding("MA020", &[(".git/HEAD", ""), (PART, &part)], "");
+    }
+}
+
+#[test]
+fn a_name_is_missing_if_no_included_file_has_it() {
+    let broker = "services:\n  broker: {image: kafka}\n";
+    let client =
+        "  client: {image: 'flink:1.20.1', command: flink run -m flink-jobmanager:8081 a.jar}\n";
+
+    for (rule, name, services) in [
+        ("MA020", "leader", cluster("depends_on: [leader]")),
+        ("XF009", "leader", cluster(CALLS_LEADER)),
+        ("XF009", "flink-jobmanager", cluster(CALLS_BOSS) + client),
+    ] {
+        let check = |include: &str, more: &str, is_reported: bool| {
+            let main = format!("include: [{include}]\n{services}");
+            let part = format!("include: [../more.yaml]\n{broker}");
+            let files = [
+                ("compose.yaml", &*main),
+                ("parts/a/b.yaml", &part),
+                ("parts/more.yaml", more),
+            ];
+
+            let found = findings(&files);
+            let mut lines = found.lines();
+            let has_finding = lines.any(|line| line.contains(rule) && line.contains(name));
+            assert_eq!(has_finding, is_reported, "{files:?}\n{found}");
+        };
+
+        let other = "services: {shop: {image: shop}}\n";
+        check("parts/a/b.yaml", other, true);
+        check("{path: [parts/a/b.yaml]}", other, true);
+        check(
+            "parts/a/b.yaml",
+            &other.replace("{shop", &format!("{{{name}")),
+            false,
+        );
+        check("parts/a/b.yaml", "include: [a/b.yaml]", false);
+        check("parts/a/b.yaml, 'oci://shop/parts'", other, false);
+        check("parts/a/b.yaml, '${PARTS}/c.yaml'", other, false);
+    }
+}
+
+#[test]
+fn an_included_file_can_hide_the_name_of_a_host() {
+    let main = format!("include: [parts/a.yaml]\n{}", cluster(CALLS_LEADER));
+    for part in [
+        "networks: {default: {name: shop, external: true}}",
+        "services: {a: {image: a, hostname: '${HOST}'}}",
+        "services: {a: {extends: {file: b.yaml, service: b}}}",
+    ] {
+        assert_finding(
+            "XF009",
+            &[("compose.yaml", &main), ("parts/a.yaml", part)],
+            "",
+        );
     }
 }

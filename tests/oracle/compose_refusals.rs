@@ -156,6 +156,39 @@ fn an_undefined_name_only_counts_with_the_profile() {
 
 #[test]
 #[ignore = "needs Docker Compose: tests/run oracle"]
+fn an_included_file_must_have_the_missing_name() {
+    let scratch = crate::scratch();
+    let directory = scratch.path();
+    let part = "services: {db: {image: db}}\nnetworks: {back: }\nvolumes: {data: }\n";
+    fs::write(directory.join("part.yaml"), part).expect("a file");
+
+    for (field, is_refused) in [
+        (
+            "depends_on: [db], networks: [back], volumes: ['data:/data']",
+            false,
+        ),
+        ("depends_on: [cache]", true),
+        ("networks: [front]", true),
+        ("volumes: ['state:/data']", true),
+    ] {
+        let text = format!(
+            "include: [part.yaml]\nservices:\n  boss: {{image: 'flink:1.20.1', command: jobmanager, {field}}}\n"
+        );
+        fs::write(directory.join("compose.yaml"), text).expect("a file");
+
+        for program in programs() {
+            let answer = run(&program, &["-p", "test", "config", "-q"], directory);
+            assert_eq!(!answer.status.success(), is_refused, "{field}");
+        }
+        let fctl = Path::new(env!("CARGO_BIN_EXE_fctl"));
+        let report = run(fctl, &["validate", "compose.yaml"], directory).stdout;
+        let report = String::from_utf8_lossy(&report);
+        assert_eq!(report.contains("error [MA020]"), is_refused, "{report}");
+    }
+}
+
+#[test]
+#[ignore = "needs Docker Compose: tests/run oracle"]
 fn docker_compose_needs_each_named_file() {
     let scratch = crate::scratch();
     let directory = scratch.path();

@@ -16,8 +16,9 @@ use super::files_around::{
     may_be_overridden, may_get_more_services,
 };
 use super::hidden_defaults::hidden_defaults;
-use super::hidden_jars::lacks_flink_jars;
+use super::hidden_jars::{lacks_flink, lacks_flink_jars};
 use super::idle_entrypoint::{ending_default_command, idle_entrypoint};
+use super::included_files::IncludingFile;
 use super::inherited_fault::is_based_on_flink;
 use super::job_checks::find_job_fault;
 use super::job_code::JobCode;
@@ -40,6 +41,7 @@ use super::submitted_jobs::{client_in_other_file, submission_fault};
 use super::unbuilt_image::{is_unbuilt, may_ask_for_build};
 use super::unequal_services::unequal_task_manager;
 use super::unstartable_script::unstartable_script;
+use crate::config::decode::decode_text;
 use crate::config::manifest::{
     ContainerFault, EmbeddedConfig, FaultKind, Form, ImageFault, JAVA_TMP, JobFault, KnownImages,
     Manifest, Refusal, TargetMistake, contains_any, equivalent_options, file_name, merge_same,
@@ -67,8 +69,10 @@ pub(super) fn remove_refuted_faults(
         let service = fault.built_service.as_deref();
         service.is_none_or(|service| is_based_on_flink(text.file, service, &fault.kind))
     };
-    let is_true =
-        |fault: &ContainerFault| is_confirmed(text, path.as_deref(), fault, || *is_overridden);
+    let is_true = |fault: &ContainerFault| {
+        is_confirmed(text, path.as_deref(), fault, || *is_overridden)
+            && !may_include_name(text, path.as_deref(), &fault.kind)
+    };
 
     complete_services(text.file, manifest, || *is_overridden);
     add_replaced_scripts(text.file, manifest);
@@ -243,6 +247,24 @@ fn is_confirmed(
     }
 }
 
+/// True for a fault about a missing name that an included file can have.
+fn may_include_name(text: &FileText<'_>, path: Option<&Path>, kind: &FaultKind) -> bool {
+    let content = LazyCell::new(|| decode_text(text.bytes).text);
+    let file = || IncludingFile {
+        text: &content,
+        path,
+        bounds: &text.file.bounds,
+    };
+
+    match kind {
+        FaultKind::RefusedFile(Refusal::Undefined { name, .. }) => file().may_define(name),
+        FaultKind::ClientTarget(TargetMistake::UnknownHost { name, .. })
+        | FaultKind::UnknownHost { name, .. }
+        | FaultKind::UnknownService { name, .. } => file().may_resolve(name),
+        _ => false,
+    }
+}
+
 /// Checks a fault that depends on the files and images of the host. `None` for another kind.
 fn holds_on_host(path: Option<&Path>, kind: &FaultKind, bounds: &Bounds) -> Option<bool> {
     let holds = match kind {
@@ -261,6 +283,9 @@ fn holds_on_host(path: Option<&Path>, kind: &FaultKind, bounds: &Bounds) -> Opti
         } if option == JAVA_TMP => path.is_some_and(|path| {
             belongs_to_root(path, &volume.source, bounds) && !may_move_tmp(path, bounds)
         }),
+        FaultKind::HiddenHome { directory } => {
+            path.is_some_and(|path| lacks_flink(path, directory, bounds))
+        }
         FaultKind::UnbuiltImage { name } => path.is_some_and(|path| is_unbuilt(path, name, bounds)),
         FaultKind::SkippedBuild { .. } => path.is_some_and(|path| !may_ask_for_build(path, bounds)),
         _ => return None,

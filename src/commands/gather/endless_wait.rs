@@ -4,6 +4,7 @@ use super::containers::{DescribedContainer, read_text, services_of};
 use super::files_around::may_replace_flink_image;
 use super::readers::find_service;
 use super::started_command::StartedCommand;
+use crate::config::dockerfile::command_words;
 use crate::config::manifest::{
     AwaitedCommand, DerivedImage, FaultKind, HealthCheck, HttpRequest, WEB_PORT, WaitFailure,
     Waiter, contains_any, foreign_path, shell_line, starts_in_background,
@@ -46,16 +47,22 @@ const INSTALLING_TEXTS: [&str; 10] = [
 /// Checks the `healthcheck` of a service. `file` is the compose file.
 pub(super) fn failing_health_check(file: &ConfigFile, check: &HealthCheck) -> Option<FaultKind> {
     let service = WaitingService::new(find_service(file, &check.service)?, &file.bounds);
-    let failure = match &check.commands {
-        Some(commands) => commands.iter().find_map(|command| {
+    let dependent = check.dependent.clone();
+    let failure = match (&check.commands, service.failing_image_check()) {
+        (Some(commands), _) => commands.iter().find_map(|command| {
             service
                 .unstartable_check(command)
                 .or_else(|| service.failure(command))
         })?,
-        None => service.missing_health_check()?,
+        (None, Some(failure)) => {
+            let waiter = Waiter::ImageHealthCheck {
+                dependent: dependent?,
+            };
+            return Some(FaultKind::EndlessWait(waiter, failure));
+        }
+        (None, None) => service.missing_health_check()?,
     };
 
-    let dependent = check.dependent.clone();
     Some(FaultKind::EndlessWait(
         Waiter::HealthCheck { dependent },
         failure,
@@ -125,6 +132,13 @@ impl<'a> WaitingService<'a> {
         // A Dockerfile can make `sh` a link to bash.
         let keeps_sh = || self.has_programs_of_base() && !self.may_build_program(&["bash", "dash"]);
         (command.needs_bash() && keeps_sh()).then_some(WaitFailure::NeedsBash)
+    }
+
+    /// Checks the `HEALTHCHECK` of the Dockerfile from which the service is built.
+    fn failing_image_check(&self) -> Option<WaitFailure> {
+        let text = self.container.built_image.as_ref()?.health_check.as_ref()?;
+        let commands = AwaitedCommand::in_health_check(&command_words(text));
+        commands.iter().find_map(|command| self.failure(command))
     }
 
     /// The images of the Flink project have no `HEALTHCHECK`.

@@ -1,4 +1,4 @@
-//! Checks a directory of the host that a service mounts over Flink's `lib`.
+//! Checks a directory of the host that a service mounts over Flink's `lib`, or over all of Flink.
 
 use super::files_around::{
     any_file_around, files_around, has_extension, is_never_created, is_script,
@@ -55,6 +55,17 @@ pub(super) fn lacks_flink_jars(path: &Path, directory: &str, bounds: &Bounds) ->
     (shows_all_jars || gets_only_single_jars(path, directory, bounds))
         && !may_get_flink_jars(path, bounds)
         && !is_submodule(path, directory_name, bounds)
+}
+
+/// True if a directory beside a compose file has no `bin`, and nothing suggests that it gets a Flink.
+pub(super) fn lacks_flink(path: &Path, directory: &str, bounds: &Bounds) -> bool {
+    let directory = directory.trim_end_matches('/');
+    // A missing directory can be an unpacked download, such as `flink-1.20.1`.
+    let host_path = normalized(&path.with_file_name(directory));
+    bounds.contain(&host_path)
+        && host_path.is_dir()
+        && is_never_created(path, &format!("{directory}/bin"), bounds)
+        && !may_get_flink_jars(path, bounds)
 }
 
 /// `name` is the last part of the directory's path.

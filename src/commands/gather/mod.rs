@@ -51,6 +51,7 @@ mod idle_entrypoint;
 mod ignored_lines;
 mod image_files;
 mod image_source;
+mod included_files;
 mod inherited_fault;
 mod jar_paths;
 mod jar_sources;

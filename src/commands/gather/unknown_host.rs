@@ -2,12 +2,13 @@
 
 use super::containers::{DescribedContainer, read_text, services_of};
 use super::files_around::may_get_more_services;
+use super::included_files::IncludingFile;
 use crate::config::manifest::{ContainerFault, FaultKind, Role, contains_any, turns_on_ha};
 use crate::config::{Config, Entry};
 use crate::io::Bounds;
 
 /// With these words, a container of a compose file can resolve names that the file does not have.
-const OPEN_WORDS: [&str; 5] = ["external", "extends:", "include:", "network_mode", "dns"];
+const OPEN_WORDS: [&str; 4] = ["external", "extends:", "network_mode", "dns"];
 
 /// Checks the address in `config` for a container that gets the file unchanged.
 pub(super) fn unknown_host(
@@ -34,7 +35,12 @@ pub(super) fn unknown_host(
     let services = services_of(&caller.path, bounds);
     let mut host_names = services.iter().flat_map(|service| &service.host_names);
     let is_known = host_names.any(|known| known.eq_ignore_ascii_case(&name) || known.contains('$'));
-    let is_open = contains_any(&read_text(&caller.path)?, &OPEN_WORDS);
+    let compose_file = IncludingFile {
+        text: &read_text(&caller.path)?,
+        path: Some(&caller.path),
+        bounds,
+    };
+    let is_open = contains_any(compose_file.text, &OPEN_WORDS) || compose_file.may_resolve(&name);
     if is_known || is_open || may_get_more_services(&caller.path, bounds) {
         return None;
     }

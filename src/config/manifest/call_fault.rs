@@ -34,3 +34,46 @@ pub enum S3Fault {
     /// This option has another password than MinIO's root user.
     WrongPassword { option: String },
 }
+
+/// Why TaskManagers do not reach the JobManager.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum ServiceFault {
+    /// No Service has the name that the TaskManagers call. `existing` leads to the JobManager.
+    NoService { called: String, existing: String },
+    /// No Service leads to the RPC port of the JobManager. The caller checks the rest of the project.
+    NoServiceAtAll { called: String },
+    /// The API server refuses the Service. `problem` is a sentence.
+    Refused {
+        service: String,
+        problem: &'static str,
+        help: &'static str,
+    },
+    /// The address names the namespace `called`, and the Service is in `existing`.
+    OtherNamespace {
+        service: String,
+        called: String,
+        existing: String,
+        uses_dns_of_node: bool,
+    },
+    /// The TaskManagers ask the name servers of their nodes for the Service `called`.
+    DnsOfNode { called: String },
+    /// The Service selects no pod of the JobManager.
+    SelectsNothing { service: String },
+    /// The Service for the REST API selects the pods of TaskManagers, too.
+    SelectsTaskManagers { service: String },
+    /// The Service lacks these ports. `has_rpc_port` is true if only jars cannot be loaded.
+    MissingPorts {
+        service: String,
+        ports: Vec<u64>,
+        has_rpc_port: bool,
+    },
+    /// The Service sends `port` to `target`, which is not that port of the JobManager.
+    WrongTarget {
+        service: String,
+        port: u64,
+        target: String,
+        is_rpc_port: bool,
+    },
+    /// The JobManager offers its jars on a random port.
+    RandomBlobPort { service: String, has_port: bool },
+}

@@ -52,7 +52,7 @@ pub(super) fn missed_job_manager(
     };
     // With high availability, a client can ask ZooKeeper for the leader.
     let file = &containers.compose_file;
-    if file.hides_names || file.has_unread_base() || turns_on_ha(|key| job_manager.option(key)) {
+    if file.has_unread_base() || turns_on_ha(|key| job_manager.option(key)) {
         return Vec::new();
     }
 

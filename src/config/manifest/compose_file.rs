@@ -28,8 +28,8 @@ pub(super) struct ComposeFile {
     lenders: HashSet<String>,
     /// The name that Docker gives to each network of the file. `None` for an external one.
     networks: HashMap<String, Option<String>>,
-    /// True if a container can have a name that the file does not show.
-    pub(super) hides_names: bool,
+    /// True if the file includes others, which can define its networks.
+    pub(super) has_include: bool,
 }
 
 /// How a service is connected to the others.
@@ -101,7 +101,7 @@ fn image_source(service: Part<'_>) -> String {
 
 impl ComposeFile {
     pub(super) fn add_document(&mut self, root: Part<'_>) {
-        self.hides_names |= root.get("include").is_some();
+        self.has_include |= root.get("include").is_some();
         for (service_name, service) in pairs(root, "services") {
             let text = |key: &str| service.get(key).and_then(Part::text);
             if let (Some(image), Some(_)) = (text("image"), service.get("build")) {

@@ -1,6 +1,7 @@
 //! Finds out why Docker Compose refuses a file. Tested with `docker-compose config` of version 2.
 
 use super::compose_fault::Refusal;
+use super::compose_include::{included_files, is_plain_path};
 use super::compose_schema::{schema_refusal, top_level_flink_service};
 use super::compose_variables::{blank_behind_name, foreign_syntax};
 use super::container_fault::{ContainerFault, FaultKind};
@@ -116,13 +117,9 @@ struct Reference<'a> {
     part: Part<'a>,
 }
 
-/// The first use of each service, volume or network that the file does not define.
+/// The first use of each service, volume or network that the file does not define. The caller looks
+/// into the included files.
 fn undefined_names(root: Part<'_>, services: Part<'_>) -> Vec<(Refusal, Span)> {
-    // Other files can define them.
-    if root.get("include").is_some() {
-        return Vec::new();
-    }
-
     let mut seen = HashSet::new();
     let uses = active(services)
         .chain(optional(services))
@@ -159,21 +156,15 @@ fn undefined_names(root: Part<'_>, services: Part<'_>) -> Vec<(Refusal, Span)> {
 
 /// The first use of each file in `include` and `extends`. The caller keeps those that are missing.
 fn named_files(root: Part<'_>, services: Part<'_>) -> Vec<(Refusal, Span)> {
-    let included = list(root, "include").flat_map(|entry| {
-        let paths = entry.get("path").unwrap_or(entry);
-        paths.items().chain([paths])
-    });
     // Compose reads the file of a service with a profile, too.
     let extended = services
         .pairs()
         .filter_map(|(_, service)| service.at(&["extends", "file"]));
 
     let mut seen = HashSet::new();
-    let files = included.chain(extended).filter_map(|file| {
+    let files = included_files(root).chain(extended).filter_map(|file| {
         let path = file.text()?;
-        // A colon belongs to an address in Git or in a registry.
-        let is_plain = !path.contains(['$', '~', '{', ':', '\\'])
-            && seen.insert(path.trim_start_matches("./"));
+        let is_plain = is_plain_path(path) && seen.insert(path.trim_start_matches("./"));
         let path = path.to_owned();
         is_plain.then(|| (Refusal::MissingComposeFile { path }, file.span()))
     });
@@ -414,7 +405,6 @@ mod tests {
     fn what_docker_compose_accepts() {
         for text in [
             "services: {a: {depends_on: [b]}, b: {profiles: [c]}}",
-            "services: {a: {depends_on: [b]}}\ninclude: [c.yml]",
             "services: {a: {volumes_from: ['container:b']}}",
             "services: {a: {extends: {service: b, file: c.yml}}}",
             "services: {a: {networks: [default]}}",

@@ -1,6 +1,6 @@
 //! What can be wrong with a container, apart from its configuration.
 
-use super::call_fault::{S3Fault, TargetMistake};
+use super::call_fault::{S3Fault, ServiceFault, TargetMistake};
 use super::compose_fault::{Refusal, SplitMistake};
 use super::image_fault::{ImageFault, NeighbourFault, StepFault};
 use super::job_fault::{EarlyTimeout, JobCheck, JobFault, JobNeed, Library};
@@ -171,6 +171,10 @@ pub enum FaultKind {
         directory: String,
         /// False if the image or a file with variables can put Flink's jars elsewhere.
         is_sure: bool,
+    },
+    /// This directory of the host is mounted over `/opt/flink`, and lacks `bin`.
+    HiddenHome {
+        directory: String,
     },
     /// A job keeps its checkpoints in this missing directory of the mounted checkout.
     UnwritableCheckout {
@@ -627,49 +631,6 @@ pub enum OptionPlace {
     ConfigMap(String),
     /// A file from another volume, which can be read-only.
     MountedFile,
-}
-
-/// Why TaskManagers do not reach the JobManager.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum ServiceFault {
-    /// No Service has the name that the TaskManagers call. `existing` leads to the JobManager.
-    NoService { called: String, existing: String },
-    /// No Service leads to the RPC port of the JobManager. The caller checks the rest of the project.
-    NoServiceAtAll { called: String },
-    /// The API server refuses the Service. `problem` is a sentence.
-    Refused {
-        service: String,
-        problem: &'static str,
-        help: &'static str,
-    },
-    /// The address names the namespace `called`, and the Service is in `existing`.
-    OtherNamespace {
-        service: String,
-        called: String,
-        existing: String,
-        uses_dns_of_node: bool,
-    },
-    /// The TaskManagers ask the name servers of their nodes for the Service `called`.
-    DnsOfNode { called: String },
-    /// The Service selects no pod of the JobManager.
-    SelectsNothing { service: String },
-    /// The Service for the REST API selects the pods of TaskManagers, too.
-    SelectsTaskManagers { service: String },
-    /// The Service lacks these ports. `has_rpc_port` is true if only jars cannot be loaded.
-    MissingPorts {
-        service: String,
-        ports: Vec<u64>,
-        has_rpc_port: bool,
-    },
-    /// The Service sends `port` to `target`, which is not that port of the JobManager.
-    WrongTarget {
-        service: String,
-        port: u64,
-        target: String,
-        is_rpc_port: bool,
-    },
-    /// The JobManager offers its jars on a random port.
-    RandomBlobPort { service: String, has_port: bool },
 }
 
 /// Why the image does not have a jar.

@@ -11,8 +11,8 @@ use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_directories::unshared_directory;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::container_start::{
-    hidden_jars, missing_program, old_file_in_command, own_image_without_command, start_fault,
-    task_manager_of_own_image,
+    hidden_home, hidden_jars, missing_program, old_file_in_command, own_image_without_command,
+    start_fault, task_manager_of_own_image,
 };
 use super::embedded_config::{EmbeddedConfig, Form, Manifest};
 use super::file_mount::{files_at_directories, missing_config_file};
@@ -208,6 +208,7 @@ fn faults_of_container(
     faults.extend(closed_probes(configured));
     faults.extend(counted_restarts(configured));
     faults.extend(removed_api(container));
+    faults.extend(hidden_home(container, &containers.other_volumes));
     faults.extend(hidden_jars(container, &containers.other_volumes));
     faults.extend(unwritable_directory(configured, &containers.other_volumes));
     faults.extend(secret_variables(container));

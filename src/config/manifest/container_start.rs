@@ -432,3 +432,26 @@ pub(super) fn hidden_jars(
         )
     })
 }
+
+/// A directory of the host that a service mounts over all of Flink. The caller checks whether it has a
+/// Flink of its own.
+pub(super) fn hidden_home(
+    container: &FlinkContainer,
+    other_volumes: &HashSet<String>,
+) -> Option<ContainerFault> {
+    let is_checked = container.is_service()
+        && container.may_be_official()
+        && !container.is_built
+        && !container.has_unseen_variables
+        && !container.process.as_ref()?.is_prepared
+        && container.variable("FLINK_HOME").is_none();
+    let volume = container.volume_at("/opt/flink/bin/config.sh")?;
+    let directory = volume.source.clone()?;
+
+    let hides_all = volume.path.trim_end_matches('/') == "/opt/flink";
+    (is_checked
+        && hides_all
+        && is_host_directory(&directory)
+        && !other_volumes.contains(&directory))
+    .then(|| ContainerFault::new(FaultKind::HiddenHome { directory }, volume.place))
+}

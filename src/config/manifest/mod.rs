@@ -26,6 +26,7 @@ mod common_value;
 mod compose;
 mod compose_fault;
 mod compose_file;
+mod compose_include;
 mod compose_refusal;
 mod compose_schema;
 mod compose_server;
@@ -136,6 +137,7 @@ mod service_command;
 mod service_fault;
 mod service_link;
 mod service_security;
+mod shared_mounts;
 mod skipped_build;
 mod small_limit;
 mod snippet;
@@ -165,7 +167,7 @@ pub use allowed_words::RefusedWord;
 pub use argument_secrets::argument_secrets;
 pub use arguments::{Property, PropertyFault, Role};
 pub use build_failure::{build_failures, shell_in_copy};
-pub use call_fault::{S3Fault, TargetMistake};
+pub use call_fault::{S3Fault, ServiceFault, TargetMistake};
 pub use called_script::{file_name, is_shell};
 pub use chart_template::{chart_image, has_templated_file, known_options, may_add_plugins};
 pub use client_address::plain_client;
@@ -176,13 +178,14 @@ pub use compose::{
     ComposeBuild, ComposeService, ComposeVariables, read_services, read_services_with_builds,
 };
 pub use compose_fault::{Refusal, SplitMistake};
+pub use compose_include::included_paths;
 pub use compose_server::ComposeServer;
 pub use connector_jars::connector_for_flink_1;
 pub use connector_releases::released_version;
 pub use container_directories::{DIRECTORY_OPTIONS, path_of_file_uri};
 pub use container_fault::{
     BareEffect, ContainerFault, FaultKind, LostArgument, OptionPlace, PluginFault, ScriptFault,
-    ScriptSource, ServiceFault,
+    ScriptSource,
 };
 pub use container_faults::merge_same;
 pub use container_start::ending_command;
@@ -243,6 +246,7 @@ pub use search::{find, find_in_values, find_with_images};
 pub use secret_variable::SecretVariable;
 pub use service_command::OWNER_PROGRAMS;
 pub use service_link::add_callers;
+pub use shared_mounts::shared_mount_paths;
 pub use snippet::is_snippet;
 pub use sql_fault::SqlFault;
 pub use started::{AbsentFile, OldOperator, OwnImage, StartedProcesses};

@@ -1,7 +1,8 @@
 //! A base of kustomize is also checked alone. This module forgets the facts that a patch can
 //! change.
 
-use super::container_fault::{FaultKind, ServiceFault};
+use super::call_fault::ServiceFault;
+use super::container_fault::FaultKind;
 use super::object::Object;
 use super::patches::{PatchTarget, Patches};
 use super::process::{Disk, ProcessMount};

@@ -4,9 +4,10 @@
 //! TaskManagers call `jobmanager.rpc.address`.
 
 use super::arguments::Role;
+use super::call_fault::ServiceFault;
 use super::common_value::common_value;
 use super::config_map_use::ConfigMapKeys;
-use super::container_fault::{ContainerFault, FaultKind, ServiceFault};
+use super::container_fault::{ContainerFault, FaultKind};
 use super::embedded_config::EmbeddedConfig;
 use super::leader_options::ADDRESS;
 use super::object::Object;

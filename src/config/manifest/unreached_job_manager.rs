@@ -21,13 +21,14 @@ pub(super) fn unreached_job_manager(
     let Some(job_manager) = only_job_manager(all) else {
         return Vec::new();
     };
-    if containers.compose_file.hides_names || containers.compose_file.has_unread_base() {
+    if containers.compose_file.has_unread_base() {
         return Vec::new();
     }
 
     let task_managers = all.iter().filter(|c| c.is_task_manager());
     let faults = task_managers.filter_map(|&task_manager| {
         separate_networks(job_manager.container, task_manager)
+            .filter(|_| !containers.compose_file.has_include)
             .or_else(|| name_on_host(job_manager.container, task_manager))
             .or_else(|| unknown_host(job_manager, task_manager, containers))
     });

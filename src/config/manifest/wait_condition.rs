@@ -30,7 +30,7 @@ pub struct HttpRequest<'a> {
 
 impl AwaitedCommand {
     /// `words` are a program and its arguments, which can be `sh -c LINE`.
-    pub(super) fn in_health_check(words: &[String]) -> Vec<Self> {
+    pub fn in_health_check(words: &[String]) -> Vec<Self> {
         let Some(line) = shell_line(words) else {
             return Self::from_words(words).into_iter().collect();
         };

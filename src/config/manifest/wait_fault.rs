@@ -16,6 +16,8 @@ pub struct HealthCheck {
 pub enum Waiter {
     /// `dependent` only starts when the health check passes.
     HealthCheck { dependent: Option<String> },
+    /// The same for the `HEALTHCHECK` of a Dockerfile.
+    ImageHealthCheck { dependent: String },
     /// A loop in the file with this name.
     Loop { file: String },
 }

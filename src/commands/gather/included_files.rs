@@ -1,0 +1,61 @@
+//! Searches the files in the `include` of a compose file for a name.
+
+use super::plain_path::normalized;
+use super::small_file::read_text;
+use crate::config::manifest::{contains_any, included_paths};
+use crate::io::Bounds;
+use std::path::Path;
+
+/// With more included files, any name can be in one of them. This also ends a cycle.
+const MOST_FILES: usize = 30;
+
+/// The text of a compose file, and its real path. Standard input has no path.
+pub(super) struct IncludingFile<'a> {
+    pub(super) text: &'a str,
+    pub(super) path: Option<&'a Path>,
+    pub(super) bounds: &'a Bounds,
+}
+
+impl IncludingFile<'_> {
+    /// True if an included file can have a service, volume or network with this name.
+    pub(super) fn may_define(&self, name: &str) -> bool {
+        self.included_text()
+            .is_none_or(|text| text.contains(&name.to_lowercase()))
+    }
+
+    /// True if an included file can make this name lead to a container.
+    pub(super) fn may_resolve(&self, host: &str) -> bool {
+        let has_variable_name = |line: &str| {
+            line.contains('$') && contains_any(line, &["container_name:", "hostname:"])
+        };
+
+        self.included_text().is_none_or(|text| {
+            // A network can lead to other projects, and a service can inherit its names.
+            contains_any(&text, &[&host.to_lowercase(), "external", "extends"])
+                || text.contains("aliases") && text.contains('$')
+                || text.lines().any(has_variable_name)
+        })
+    }
+
+    /// The included files and those that they include, in lower case. `None` if fctl cannot read one.
+    fn included_text(&self) -> Option<String> {
+        let mut open = Vec::new();
+        for named in included_paths(self.text)? {
+            open.push(self.path?.with_file_name(named));
+        }
+
+        let mut joined = String::new();
+        for _ in 0..=MOST_FILES {
+            let Some(path) = open.pop().map(|path| normalized(&path)) else {
+                return Some(joined.to_lowercase());
+            };
+
+            let text = self.bounds.contain(&path).then(|| read_text(&path))??;
+            let further = included_paths(&text)?.into_iter();
+            open.extend(further.map(|named| path.with_file_name(named)));
+            joined += &text;
+            joined.push('\n');
+        }
+        None
+    }
+}

@@ -1,0 +1,217 @@
+//! Mounts, probes, plugins and connectors of single containers.
+
+use crate::setup_faults::{assert_finding, cluster};
+
+fn pod(role: &str, fields: &str) -> String {
+    format!(
+        "---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: {role}}}
+spec:
+  selector: {{matchLabels: {{app: {role}}}}}
+  template:
+    metadata: {{labels: {{app: {role}}}}}
+    spec:
+      volumes: [{{name: conf, configMap: {{name: flink}}}}]
+      containers:
+      - name: flink
+        image: flink:1.18.1
+        args: [{role}]
+        volumeMounts: [{{name: conf, mountPath: /opt/flink/conf}}]
+        {fields}
+"
+    )
+}
+
+/// A JobManager and a TaskManager, each with its own further lines in `FLINK_PROPERTIES`.
+fn services(lines: [&str; 2]) -> String {
+    let services = ["jobmanager", "taskmanager"]
+        .into_iter()
+        .zip(lines)
+        .map(|(role, lines)| {
+            let lines = lines.replace('\n', "\n        ");
+            format!(
+                "  {role}:\n    image: flink:1.18.1\n    command: {role}\n    environment:\n      \
+             FLINK_PROPERTIES: |\n        jobmanager.rpc.address: jobmanager\n        {lines}\n"
+            )
+        });
+    format!("services:\n{}", services.collect::<String>())
+}
+
+#[test]
+fn a_mount_can_hide_all_of_flink() {
+    let text = cluster("volumes: ['./jobs:/opt/flink']");
+    for (other, expected) in [
+        (("README.md", ""), "./jobs hides all files in /opt/flink"),
+        (("jobs/bin/config.sh", ""), ""),
+        ((".gitignore", "jobs/bin"), ""),
+        (
+            ("setup.sh", "tar xf flink-1.20.1-bin-scala_2.12.tgz -C jobs"),
+            "",
+        ),
+    ] {
+        assert_finding(
+            "MA017",
+            &[("compose.yaml", &text), ("jobs/a.py", ""), other],
+            expected,
+        );
+    }
+
+    let below = cluster("volumes: ['./jobs:/opt/flink/usrlib']");
+    assert_finding("MA017", &[("compose.yaml", &below), ("jobs/a.py", "")], "");
+}
+
+#[test]
+fn a_probe_can_run_a_client() {
+    const UNKNOWN: &str = "asks for a path that a JobManager does not have";
+
+    for (command, expected) in [
+        ("curl, -f, 'http://localhost:8081/health'", UNKNOWN),
+        (
+            "sh, -c, 'wget -qO- 127.0.0.1:8081/ready || exit 1'",
+            UNKNOWN,
+        ),
+        ("curl, 'http://localhost:8081/health'", ""),
+        ("curl, -f, 'http://localhost:8081/config'", ""),
+        ("curl, -f, 'http://shop:8081/health'", ""),
+        ("sh, -c, 'curl -f localhost:8081/health || true'", ""),
+    ] {
+        let text = pod(
+            "jobmanager",
+            &format!("livenessProbe: {{exec: {{command: [{command}]}}}}"),
+        );
+        assert_finding("MA019", &[("a.yaml", &text)], expected);
+    }
+}
+
+#[test]
+fn the_health_check_can_be_in_the_dockerfile() {
+    const SERVICES: &str = "services:\n  boss: {build: ., command: jobmanager, environment: [JOB_MANAGER_RPC_ADDRESS=boss]}\n  \
+        shop: {image: shop, depends_on: {boss: {condition: service_healthy}}}\n";
+
+    for (lines, expected) in [
+        (
+            "--interval=5s \\\n  CMD curl -f localhost:8081/health || exit 1",
+            "in the Dockerfile of this service asks for",
+        ),
+        (
+            r#"CMD ["wget", "--spider", "localhost:8081"]"#,
+            "sends HEAD",
+        ),
+        ("CMD curl -f localhost:8081/config", ""),
+        (
+            "CMD curl -f localhost:8081/health\nHEALTHCHECK CMD true",
+            "",
+        ),
+    ] {
+        let dockerfile = format!("FROM flink:1.20.1\nHEALTHCHECK {lines}\n");
+        assert_finding(
+            "MA039",
+            &[("compose.yaml", SERVICES), ("Dockerfile", &dockerfile)],
+            expected,
+        );
+    }
+}
+
+#[test]
+fn the_pods_of_task_managers_need_the_plugin() {
+    const PLUGIN: &str =
+        "env: [{name: ENABLE_BUILT_IN_PLUGINS, value: flink-s3-fs-hadoop-1.18.1.jar}]";
+
+    for (option, task_manager, expected) in [
+        (
+            "state.checkpoints.dir",
+            "",
+            "only the JobManager has the plugin",
+        ),
+        ("state.checkpoints.dir", PLUGIN, ""),
+        (
+            "state.checkpoints.dir",
+            "envFrom: [{secretRef: {name: a}}]",
+            "",
+        ),
+        ("jobmanager.archive.fs.dir", "", ""),
+    ] {
+        let text = format!(
+            "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: flink}}\n\
+             data: {{flink-conf.yaml: '{option}: s3://wren/a'}}\n{}{}",
+            pod("jobmanager", PLUGIN),
+            pod("taskmanager", task_manager)
+        );
+        assert_finding("XF004", &[("a.yaml", &text)], expected);
+    }
+}
+
+#[test]
+fn further_connectors_are_separate_jars() {
+    let text = cluster("volumes: ['./a.sql:/a.sql']");
+    for (connector, jar) in [
+        ("doris", "flink-doris-connector"),
+        ("oracle-cdc", "flink-sql-connector-oracle-cdc"),
+        ("starrocks", "flink-connector-starrocks"),
+    ] {
+        let sql = format!(
+            "CREATE TABLE t (id INT) WITH ('connector' = '{connector}');\nSELECT * FROM t;\n"
+        );
+        let files = [
+            ("compose.yaml", &*text),
+            ("a.sql", &sql),
+            ("README.md", &format!("Add {jar}.")),
+        ];
+        assert_finding("MA025", &files[..2], jar);
+        assert_finding("MA025", &files, "");
+    }
+}
+
+#[test]
+fn each_service_can_repeat_the_name_for_the_pushgateway() {
+    const REPORTER: &str = "metrics.reporter.p.factory.class: org.apache.flink.metrics.prometheus.PrometheusPushGatewayReporterFactory\n\
+        metrics.reporter.p.hostUrl: http://gateway:9091\nmetrics.reporter.p.randomJobNameSuffix: false\nmetrics.reporter.p.jobName: a";
+
+    for (task_manager, expected) in [
+        (REPORTER, "all processes push under one name"),
+        (&format!("{REPORTER}b"), ""),
+        (
+            &format!("{REPORTER}\nmetrics.reporter.p.groupingKey: a=b"),
+            "",
+        ),
+        ("", ""),
+    ] {
+        assert_finding(
+            "KY026",
+            &[("compose.yaml", &services([REPORTER, task_manager]))],
+            expected,
+        );
+    }
+}
+
+#[test]
+fn a_standalone_cluster_starts_no_containers() {
+    const QUOTED: &str = "containerized.master.env.TZ: \"UTC\"";
+
+    assert_finding("CF006", &[("compose.yaml", &services([QUOTED; 2]))], "");
+    assert_finding(
+        "CF006",
+        &[("flink-conf.yaml", QUOTED)],
+        "the quotes are part",
+    );
+}
+
+#[test]
+fn the_help_for_an_endpoint_names_what_else_minio_needs() {
+    for (lines, expected) in [
+        (
+            "",
+            "needs `s3.path.style.access: true`, s3.access-key and s3.secret-key",
+        ),
+        (
+            "s3.path.style.access: true",
+            "MinIO also needs s3.access-key",
+        ),
+    ] {
+        let lines = format!("s3.endpoint: http://localhost:9000\n{lines}");
+        let text = services([&lines; 2].map(String::as_str)) + "  minio: {image: shop/minio}\n";
+        assert_finding("XF010", &[("compose.yaml", &text)], expected);
+    }
+}
