@@ -34,8 +34,8 @@ volume there, or if `workers` lists several hosts. The rule is silent with `--de
 The finding is an info if nothing seems to write there: the interval of checkpoints is commented out in the manifest, no
 job of the repository turns checkpoints on, or nothing around a compose file names savepoints. It is an info, too,
 if an `fstab`, a mount unit, a script or Ansible in the repository mounts a network file system for all of these directories.
-For a plain file, the same holds if their paths have a word such as `nfs` or `efs`, or if pods of the repository with a
-ConfigMap mount a volume claim or NFS there.
+For a file outside of containers, the same holds if each path begins like `/mnt/nfs` or `/efs`. It also holds if a JobManager
+in a manifest mounts a volume claim or NFS there, and a command makes a ConfigMap with `--from-file`.
 
 ## Why it matters
 The pointers in ZooKeeper name files that exist on one host only. After a failover, the new leader does not find them

@@ -40,7 +40,7 @@ Write the same `namespace` into the `metadata` of all objects.
 
 ## Flink versions
 All. A warning if only one of the objects has a namespace, because `kubectl apply --namespace` can put both together.
-It is an info if a script or a page of the repository has such a command with this namespace.",
+It is an info if the scripts and pages of the repository apply their manifests only in this namespace.",
     check: Check::Config(check),
 };
 

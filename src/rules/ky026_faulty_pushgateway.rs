@@ -155,12 +155,20 @@ fn is_for_several_processes(reporter: &Reporter<'_>) -> bool {
         option.is_some_and(|option| ["groupingKey", "jobName"].contains(&option))
     });
     let is_alone = matches!(&processes[..], [only] if only.replica_count() < 2);
-    !has_own_name && (!is_alone || is_repeated_for_task_manager(reporter))
+    !has_own_name && (!is_alone || is_repeated_in_file(reporter))
 }
 
-/// True for a JobManager in a file with TaskManagers, if the file has these options several times, and
-/// always with the same values.
-fn is_repeated_for_task_manager(reporter: &Reporter<'_>) -> bool {
+/// True for a TaskManager whose file has these options several times, and always with the same values.
+fn is_repeated_in_file(reporter: &Reporter<'_>) -> bool {
+    const COMPARED: [&str; 6] = [
+        "groupingKey",
+        "host",
+        "hostUrl",
+        "jobName",
+        "port",
+        "randomJobNameSuffix",
+    ];
+
     let subject = reporter.subject;
     let lines_with = |name: &str| {
         let start = format!("{}{name}:", reporter.prefix);
@@ -175,19 +183,13 @@ fn is_repeated_for_task_manager(reporter: &Reporter<'_>) -> bool {
         lines.is_empty() || lines.len() == copy_count && lines.iter().all(|line| *line == lines[0])
     };
 
-    let started = &subject.target.started;
-    started.job_manager_count() == 1
-        && started.task_manager_count() > 0
-        && copy_count > 1
-        && [
-            "groupingKey",
-            "host",
-            "hostUrl",
-            "jobName",
-            "randomJobNameSuffix",
-        ]
+    let text = &subject.source.text;
+    let has_argument = ["-D", "-D "]
         .iter()
-        .all(is_always_equal)
+        .any(|flag| text.contains(&format!("{flag}{}", reporter.prefix)));
+    // The other copy of a JobManager's options could belong to a client.
+    let is_task_manager = subject.target.started.job_manager_count() == 0;
+    is_task_manager && !has_argument && copy_count > 1 && COMPARED.iter().all(is_always_equal)
 }
 
 /// Also true for a word such as `POD_NAME`, which a script can replace.

@@ -40,7 +40,8 @@ The commands of containers with an image of the Flink project, and of services w
   Git repository does not have. The rule is silent if a script can copy Flink's jars there. It is also silent if `.gitignore`
   hides jars, unless the scripts only download named jars into the directory.
   With `env_file` or an image of somebody else, the finding is a warning.
-- A directory of a Git repository that is mounted at `/opt/flink` of Flink's image, has no `bin`, and gets none from a script.
+- A directory of a Git repository that is mounted at `/opt/flink` of Flink's image, and has files, but no `bin`. The rule is
+  silent if a script or another service can fill the directory.
 - A file beside a compose file that is mounted at a directory of the image, such as `./connector.jar:/opt/flink/lib`.
 - An `emptyDir` at `/opt/flink/lib` of a pod, if its init containers only download single jars with an image such as `busybox`,
   or only copy other files. If the pod calls `jobmanager.sh` or `taskmanager.sh` itself, the finding is a warning, with any image.

@@ -28,7 +28,7 @@ Compose files that start Flink:
   an unknown `condition`, `restart: false`, or a number without quotes in `user`.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
   `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a file beside or above it can use
-  the names of other files. A name counts as defined if an included file mentions it, or if fctl cannot read one of them.
+  the names of other files. A name counts as defined if an included file has it as a key, or if fctl cannot read an included file.
   For a service with `profiles`, this is a warning: Compose only refuses the file with that profile.
 - Services wait for each other in `depends_on`.
 - A variable is written as for Spring or a shell, such as `${PORT:8081}`, or has a blank in front of its `=`.

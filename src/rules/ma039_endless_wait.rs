@@ -22,8 +22,8 @@ command or the script of a service that has Flink's image or builds one. It repo
 - needs `nc`, `jps`, `jq`, `netstat`, or a client of MySQL or PostgreSQL. Flink's images have none of them.
 
 It also reports a health check that uses `/dev/tcp` without bash, or that has a program and its arguments in one item after `CMD`.
-`condition: service_healthy` is reported for a service of Flink without a health check. If it has none in the compose file, the
-`HEALTHCHECK` of its Dockerfile is checked for the requests above.
+`condition: service_healthy` is reported for a service of Flink without a health check. The `HEALTHCHECK` of a Dockerfile is only
+checked if another service waits for it.
 
 A failing health check is an info if no service waits for it. The rule is silent for a loop with `break`, in an `if` or in the
 background, and if Docker Compose can merge the file with another one. It reads only simple conditions: commands with `&&` and `|`, and
@@ -65,7 +65,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             Waiter::HealthCheck {
                 dependent: Some(service),
             }
-            | Waiter::ImageHealthCheck { dependent: service } => (
+            | Waiter::ImageHealthCheck {
+                dependent: service, ..
+            } => (
                 Severity::Warning,
                 format!("Docker Compose never starts `{service}`"),
             ),
@@ -78,8 +80,8 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             (_, WaitFailure::NoHealthCheck { .. }) => format!("{cause}: {effect}"),
             (Waiter::Loop { file }, _) => format!("a loop in {file} {cause}: {effect}"),
             (Waiter::HealthCheck { .. }, _) => format!("the health check {cause}: {effect}"),
-            (Waiter::ImageHealthCheck { .. }, _) => {
-                format!("the `HEALTHCHECK` in the Dockerfile of this service {cause}: {effect}")
+            (Waiter::ImageHealthCheck { service, .. }, _) => {
+                format!("the `HEALTHCHECK` in the Dockerfile of `{service}` {cause}: {effect}")
             }
         };
 

@@ -146,7 +146,7 @@ impl Mitigation {
             }
             "HA007" if subject.is_outside_containers() => Some(Self::SharedPaths {
                 paths: local_paths(subject),
-                may_be_for_pods: subject.master_hosts().len() < 2,
+                may_be_for_pods: !has_several_hosts(subject),
             }),
             "KY020" if finding.severity == Severity::Warning => {
                 only_namespace(subject).map(Self::AppliedNamespace)
@@ -221,15 +221,17 @@ impl Mitigation {
             ),
             Self::UnusedMasters { needs_yarn } => other_starter(repository, *needs_yarn),
             Self::AppliedNamespace(name) => (
-                repository.applies_in(name),
-                "a command of the repository applies manifests in this namespace",
+                repository.namespaces.is_always(name),
+                "the commands of the repository apply the manifests in this namespace",
             ),
             Self::SharedPaths {
                 paths,
                 may_be_for_pods,
             } => (
-                *may_be_for_pods && paths.iter().all(|path| repository.shares(path)),
-                "the pods of the repository mount a volume there that they can share",
+                *may_be_for_pods
+                    && repository.has(Sign::ConfigMapFromFile)
+                    && paths.iter().all(|path| repository.shares(path)),
+                "a JobManager in a manifest mounts a volume there that pods can share",
             ),
             Self::DockerDesktop => (
                 repository.has(Sign::DockerDesktop) && repository.lacks(Sign::Linux),
@@ -266,13 +268,19 @@ fn names_network_mount(path: &str) -> bool {
         "nfs",
     ];
 
-    let mut words = path.split(|c: char| !c.is_ascii_alphabetic());
-    path.starts_with('/')
-        && words.any(|word| {
-            FILE_SYSTEMS
-                .iter()
-                .any(|name| name.eq_ignore_ascii_case(word))
-        })
+    let Some(below_root) = path.strip_prefix('/') else {
+        return false;
+    };
+    let mut parts = below_root.split('/');
+    let mount_point = parts.find(|part| !["data", "media", "mnt", "srv"].contains(part));
+
+    let name = mount_point
+        .unwrap_or("")
+        .trim_end_matches(|c: char| c.is_ascii_digit());
+    let first_word = name.split(['-', '_']).next().unwrap_or("");
+    FILE_SYSTEMS
+        .iter()
+        .any(|known| known.eq_ignore_ascii_case(first_word))
 }
 
 /// The namespace of either a ConfigMap or its pods, if the other has none.
@@ -362,14 +370,17 @@ fn is_interval_commented_out(subject: &Subject<'_>, finding: &Diagnostic) -> boo
     values.any(|value| value.trim() != "3min")
 }
 
+fn has_several_hosts(subject: &Subject<'_>) -> bool {
+    subject.master_hosts().len() > 1 || subject.target.neighbours.worker_hosts().len() > 1
+}
+
 fn only_zookeeper(subject: &Subject<'_>) -> Option<String> {
     let text = subject.settings.ha.quorum.value.as_deref()?;
     let mut servers = quorum::read(text, subject.version()).servers;
     // A host or a Service of Kubernetes can have the same name.
     let target = subject.target;
     let is_elsewhere = matches!(target.deployment, Deployment::Kubernetes | Deployment::Yarn)
-        || target.neighbours.worker_hosts().len() > 1
-        || subject.master_hosts().len() > 1;
+        || has_several_hosts(subject);
     let only = servers
         .pop()
         .filter(|_| servers.is_empty() && !is_elsewhere);

@@ -2,6 +2,7 @@
 //!
 //! Not here: how Flink behaves, which is in `flink`.
 
+mod applied_namespaces;
 mod cf001_dropped_line;
 mod cf002_tab_after_colon;
 mod cf003_duplicate_key;

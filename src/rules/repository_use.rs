@@ -1,5 +1,6 @@
 //! What the files of a repository show about the way in which it uses Flink.
 
+use super::applied_namespaces::AppliedNamespaces;
 use super::deploy_steps::DeployFile;
 use crate::config::manifest::{cluster_roles_for_ha, contains_any, shared_mount_paths};
 use std::collections::BTreeSet;
@@ -98,9 +99,8 @@ pub struct RepositoryUse {
     kubernetes_versions: BTreeSet<u32>,
     /// The lines that give a directory with Flink's configuration to Apache Beam.
     beam_lines: Vec<String>,
-    /// The namespaces in which commands apply manifests.
-    namespaces: BTreeSet<String>,
-    /// Where the pods of manifests with a JobManager mount shared volumes.
+    pub(super) namespaces: AppliedNamespaces,
+    /// Where the pods of JobManagers mount shared volumes.
     shared_mounts: BTreeSet<String>,
     /// The names of the services in compose files.
     services: BTreeSet<String>,
@@ -119,6 +119,8 @@ pub(super) enum Sign {
     ClusterRole,
     /// The code of a job.
     Job,
+    /// A command makes a ConfigMap of files.
+    ConfigMapFromFile,
     /// A job can have a type that Kryo serialises.
     Kryo,
     /// A script uses a Flink that was built from source code.
@@ -158,7 +160,7 @@ impl RepositoryUse {
         let beam_lines = text.lines().filter(|line| names_beam_directory(line));
         self.beam_lines.extend(beam_lines.map(str::to_owned));
 
-        self.namespaces.extend(applied_namespaces(&text));
+        self.namespaces.add_commands(&text);
         if ["yaml", "yml"].contains(&extension) {
             self.shared_mounts.extend(shared_mount_paths(&uncommented));
         }
@@ -218,12 +220,7 @@ impl RepositoryUse {
         names.any(|name| name == directory)
     }
 
-    /// True if a command applies manifests in this namespace.
-    pub(super) fn applies_in(&self, namespace: &str) -> bool {
-        self.namespaces.contains(namespace)
-    }
-
-    /// True if pods beside a JobManager mount a shared volume at or above the path.
+    /// True if the pod of a JobManager mounts a shared volume at or above the path.
     pub(super) fn shares(&self, path: &str) -> bool {
         let mut mounts = self.shared_mounts.iter();
         mounts.any(|mount| Path::new(path).starts_with(mount))
@@ -262,31 +259,6 @@ fn names_in(object: &str) -> impl Iterator<Item = &str> {
         .map(|name| name.trim_matches([' ', '"', '\r']))
 }
 
-/// `shop` for `kubectl apply -n shop -f .`, and for `kubectl config set-context --namespace=shop`.
-fn applied_namespaces(text: &str) -> impl Iterator<Item = String> {
-    let commands = text
-        .split("kubectl ")
-        .skip(1)
-        .filter_map(|rest| rest.split(['\n', '&', ';', '|', '`']).next());
-    commands.filter_map(|command| {
-        let words: Vec<&str> = command
-            .split([' ', '=', '"', '\'', '\r'])
-            .filter(|word| !word.is_empty())
-            .collect();
-        let has = |wanted: &[&str]| words.iter().any(|word| wanted.contains(word));
-        let is_local_file = has(&["-f", "--filename"]) && !command.contains("://");
-        let applies = has(&["set-context"]) || has(&["apply", "create"]) && is_local_file;
-
-        let flag = words
-            .iter()
-            .position(|word| ["-n", "--namespace"].contains(word))?;
-        words
-            .get(flag + 1)
-            .filter(|_| applies)
-            .map(|name| (*name).to_owned())
-    })
-}
-
 fn names_beam_directory(line: &str) -> bool {
     contains_any(line, &["--flinkconfdir", "--flink-conf-dir"])
 }
@@ -302,6 +274,7 @@ fn signs_of_lines(text: &str) -> impl Iterator<Item = Sign> {
     let reporter_options = ["metrics.reporter", "org.apache.flink", "flink-metrics"];
 
     present([
+        (Sign::ConfigMapFromFile, text.contains("--from-file")),
         (Sign::StartCluster, text.contains("start-cluster")),
         (Sign::Results, contains_any(text, &COLLECTING_TEXTS)),
         (Sign::Kryo, contains_any(text, &KRYO_CONNECTORS)),

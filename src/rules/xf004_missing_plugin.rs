@@ -196,7 +196,9 @@ fn report_task_manager_pods(
 ) {
     let plugins = plugins_for(scheme, subject.version()).unwrap_or_default();
     let lacks_plugin = subject.target.started.processes.iter().any(|process| {
-        let is_pod = process.role == Role::TaskManager && process.service.is_none();
+        let is_pod = process.role == Role::TaskManager
+            && process.service.is_none()
+            && process.replica_count() > 0;
         is_pod
             && process
                 .plugins
@@ -204,7 +206,11 @@ fn report_task_manager_pods(
                 .is_some_and(|jars| !has_jar(jars, scheme, plugins))
     });
 
-    if lacks_plugin && CHECKPOINTS.contains(&entry.key.as_str()) {
+    // A hook can copy the plugin.
+    let has_hook = subject.source.text.contains("postStart:");
+    let is_written_by_tasks = CHECKPOINTS.contains(&entry.key.as_str())
+        && super::cp008_checkpoints_in_memory::cause(subject).is_none();
+    if lacks_plugin && is_written_by_tasks && !has_hook {
         let message = format!(
             "only the JobManager has the plugin for {scheme}:// paths: jobs with checkpoints fail on the TaskManagers"
         );

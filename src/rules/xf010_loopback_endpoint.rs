@@ -193,13 +193,13 @@ fn check_loopback(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 /// "; MinIO also needs ...", if the file has MinIO and does not mention these options.
 fn further_options_text(subject: &Subject<'_>) -> &'static str {
     let text = subject.source.text.to_lowercase();
-    let has_keys = contains_any(&text, &["access-key", "access.key", "aws_", "credential"]);
+    if !text.contains("minio") {
+        return "";
+    }
 
-    match (
-        text.contains("path.style") || text.contains("path-style"),
-        has_keys,
-    ) {
-        _ if !text.contains("minio") => "",
+    let has_path_style = contains_any(&text, &["path.style", "path-style"]);
+    let has_keys = contains_any(&text, &["access-key", "access.key", "aws_", "credential"]);
+    match (has_path_style, has_keys) {
         (true, true) => "",
         (false, true) => "; MinIO also needs `s3.path.style.access: true`",
         (true, false) => "; MinIO also needs s3.access-key and s3.secret-key",

@@ -129,7 +129,7 @@ fn no_command_shows_a_login_without_a_name() {
         "wren.init: mysql -uroot -p\"a h7Kq2\" shop",
         "wren.init: /usr/bin/mysqldump -ph7Kq2 shop",
         "wren.init: curl -s --user=bob:h7Kq2 shop && redis-cli -h db -a h7Kq2",
-        "wren.init: curl -fsSLu bob:h7Kq2 shop; curl -kubob:h7Kq2 shop; mysql -NBph7Kq2",
+        "wren.init: curl -fsSLu bob:h7Kq2 shop; curl -kubob:h7Kq2 shop; mysqldump -Qlph7Kq2",
         &format!("wren.hosts: {replicas}bob:h7Kq2@db:5432"),
         "wren.hosts2: a:1, bob:h7Kq2@db:5432",
         r#"wren.init: ["mysql", "-ph7Kq2 h7Kq2"] ["redis-cli", "-a", "h7Kq2"]"#,

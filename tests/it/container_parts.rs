@@ -45,7 +45,8 @@ fn a_mount_can_hide_all_of_flink() {
     for (other, expected) in [
         (("README.md", ""), "./jobs hides all files in /opt/flink"),
         (("jobs/bin/config.sh", ""), ""),
-        ((".gitignore", "jobs/bin"), ""),
+        ((".gitignore", "[Bb]in/"), ""),
+        (("Makefile", "all:\n\tcurl -L $(URL) | tar xz -C jobs"), ""),
         (
             ("setup.sh", "tar xf flink-1.20.1-bin-scala_2.12.tgz -C jobs"),
             "",
@@ -58,8 +59,22 @@ fn a_mount_can_hide_all_of_flink() {
         );
     }
 
-    let below = cluster("volumes: ['./jobs:/opt/flink/usrlib']");
-    assert_finding("MA017", &[("compose.yaml", &below), ("jobs/a.py", "")], "");
+    assert_finding(
+        "MA017",
+        &[("compose.yaml", &text), ("jobs/.gitkeep", "")],
+        "",
+    );
+    for harmless in [
+        cluster("volumes: ['./jobs:/opt/flink/usrlib']"),
+        cluster("volumes: ['${DIST:-./jobs}:/opt/flink']"),
+        text + "  init: {image: shop, volumes: ['./jobs/:/out']}\n",
+    ] {
+        assert_finding(
+            "MA017",
+            &[("compose.yaml", &harmless), ("jobs/a.py", "")],
+            "",
+        );
+    }
 }
 
 #[test]
@@ -93,7 +108,7 @@ fn the_health_check_can_be_in_the_dockerfile() {
     for (lines, expected) in [
         (
             "--interval=5s \\\n  CMD curl -f localhost:8081/health || exit 1",
-            "in the Dockerfile of this service asks for",
+            "in the Dockerfile of `boss` asks for",
         ),
         (
             r#"CMD ["wget", "--spider", "localhost:8081"]"#,
@@ -129,6 +144,21 @@ fn the_pods_of_task_managers_need_the_plugin() {
         (
             "state.checkpoints.dir",
             "envFrom: [{secretRef: {name: a}}]",
+            "",
+        ),
+        (
+            "state.checkpoints.dir",
+            "env: [{name: ENABLE_BUILT_IN_PLUGINS, valueFrom: {secretKeyRef: {name: a, key: b}}}]",
+            "",
+        ),
+        (
+            "state.checkpoints.dir",
+            "lifecycle: {postStart: {exec: {command: [a]}}}",
+            "",
+        ),
+        (
+            "state.backend: jobmanager\n\n  state.checkpoints.dir",
+            "",
             "",
         ),
         ("jobmanager.archive.fs.dir", "", ""),
@@ -172,6 +202,7 @@ fn each_service_can_repeat_the_name_for_the_pushgateway() {
     for (task_manager, expected) in [
         (REPORTER, "all processes push under one name"),
         (&format!("{REPORTER}b"), ""),
+        (&format!("{REPORTER}\nmetrics.reporter.p.port: 9092"), ""),
         (
             &format!("{REPORTER}\nmetrics.reporter.p.groupingKey: a=b"),
             "",

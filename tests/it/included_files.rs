@@ -197,3 +197,42 @@ fn an_included_file_can_hide_the_name_of_a_host() {
         );
     }
 }
+
+#[test]
+fn only_a_key_defines_a_name() {
+    let main = format!(
+        "include: [parts/a.yaml]\n{}",
+        cluster("depends_on: [kafka]")
+    );
+    for (part, expected) in [
+        (
+            "services: {broker: {image: 'apache/kafka:4'}, other: {image: kafka:4}}",
+            "uses the service kafka",
+        ),
+        (
+            "services:\n  # kafka:\n  a:\n    volumes: [ kafka:/data ]",
+            "uses the service kafka",
+        ),
+        ("services:\n  kafka:\n    image: a", ""),
+        (r#"{"services":{"kafka":{"image":"a"}}}"#, ""),
+    ] {
+        assert_finding(
+            "MA020",
+            &[("compose.yaml", &main), ("parts/a.yaml", part)],
+            expected,
+        );
+    }
+}
+
+#[test]
+fn an_override_file_can_include_a_name() {
+    let (main, part) = (cluster("depends_on: [db]"), "services: {db: {image: a}}");
+    for text in ["include: [parts/a.yaml]", part] {
+        let files = [
+            ("compose.yaml", &*main),
+            ("compose.override.yaml", text),
+            ("parts/a.yaml", part),
+        ];
+        assert_finding("MA020", &files, "");
+    }
+}

@@ -38,6 +38,8 @@ fn the_path_can_name_a_network_file_system() {
         ("/mnt/nfs/ha", ""),
         ("/EFS-01/ha", ""),
         ("/mnt/refs/ha", LOCAL),
+        ("/home/nas/ha", LOCAL),
+        ("/data/no-nfs/ha", LOCAL),
         (
             "/mnt/nfs/ha\nstate.checkpoints.dir: file:///tmp/checkpoints",
             LOCAL,
@@ -50,6 +52,10 @@ fn the_path_can_name_a_network_file_system() {
 #[test]
 fn pods_can_get_a_plain_file_and_a_volume() {
     const CLAIM: &str = "persistentVolumeClaim: {claimName: a}";
+    const SCRIPT: (&str, &str) = (
+        "deploy.sh",
+        "kubectl create configmap flink --from-file=conf",
+    );
 
     for (directory, volume, masters, expected) in [
         ("/data/ha", CLAIM, "localhost:8081", ""),
@@ -62,9 +68,23 @@ fn pods_can_get_a_plain_file_and_a_volume() {
             (FILE, &*options),
             ("conf/masters", masters),
             ("pod.yaml", &pod),
+            SCRIPT,
         ];
         assert_finding("HA007", &files, expected);
     }
+
+    let other_pod = job_manager(CLAIM).replace("[jobmanager]", "[taskmanager]");
+    let files = [
+        (FILE, &*with_storage("/data/ha")),
+        ("pod.yaml", &other_pod),
+        SCRIPT,
+    ];
+    assert_finding("HA007", &files, LOCAL);
+    assert_finding(
+        "HA007",
+        &[files[0], ("pod.yaml", &job_manager(CLAIM))],
+        LOCAL,
+    );
 }
 
 #[test]
@@ -78,6 +98,14 @@ fn a_command_can_give_pods_their_namespace() {
         ("Run `kubectl apply -n shop -f .`", ""),
         ("kubectl --namespace=shop create -f a.yaml", ""),
         ("kubectl config set-context --current --namespace shop", ""),
+        (
+            "kubectl apply -f namespace.yaml; kubectl apply -n shop -f .",
+            "",
+        ),
+        (
+            "kubectl apply -n shop -f b.yaml; kubectl apply -f a.yaml",
+            MISSING,
+        ),
         ("kubectl apply -n other -f .", MISSING),
         ("kubectl apply -f . && kubectl get pods -n shop", MISSING),
         (

@@ -2,8 +2,9 @@
 
 use super::containers::read_text;
 use super::files_around::{
-    any_file_around, is_included_from_above, is_script, is_yaml, starts_alone,
+    any_file_around, files_around, is_included_from_above, is_script, is_yaml, starts_alone,
 };
+use super::included_files::{IncludingFile, has_key};
 use super::project_files::root_above;
 use super::repository_lines::has_line;
 use crate::config::manifest::{ContainerFault, FaultKind, Refusal, file_name};
@@ -86,16 +87,23 @@ fn may_lead_to(word: &str, path: &Path) -> bool {
 /// files, and the name of an override file says that it is merged.
 pub(super) fn is_defined_elsewhere(path: &Path, name: &str, bounds: &Bounds) -> bool {
     let file_name = path.file_name().unwrap_or_default().to_string_lossy();
-    let defines_name = |text: &str| {
-        let mut lines = text.lines().map(str::trim);
-        lines.any(|line| {
-            line.trim_start_matches(['"', '\''])
-                .strip_prefix(name)
-                .is_some_and(|rest| rest.trim_start_matches(['"', '\'']).starts_with(':'))
-        })
-    };
     let is_other_yaml = |other: &Path| other != path && is_yaml(other);
+    let defines_name = |other: &Path, text: &str| {
+        let file = IncludingFile {
+            text,
+            path: Some(other),
+            bounds,
+        };
+        let is_override = other
+            .file_name()
+            .unwrap_or_default()
+            .to_string_lossy()
+            .contains("compose.override");
+        has_key(text, name) || is_override && file.may_define(name)
+    };
+
     file_name.contains("override")
-        || any_file_around(path, bounds, is_other_yaml, defines_name)
+        || files_around(path, bounds, is_other_yaml)
+            .any(|(other, text)| defines_name(&other, &text))
         || is_included_from_above(path, bounds)
 }

@@ -56,6 +56,7 @@ pub(super) fn failing_health_check(file: &ConfigFile, check: &HealthCheck) -> Op
         })?,
         (None, Some(failure)) => {
             let waiter = Waiter::ImageHealthCheck {
+                service: check.service.clone(),
                 dependent: dependent?,
             };
             return Some(FaultKind::EndlessWait(waiter, failure));

@@ -3,9 +3,10 @@
 use super::files_around::{
     any_file_around, files_around, has_extension, is_never_created, is_script,
 };
-use super::missing_paths::is_missing_file;
+use super::missing_paths::{is_ignored_directory, is_missing_file};
 use super::plain_path::normalized;
 use super::project_files::root_above;
+use super::small_file::read_text;
 use crate::config::manifest::{contains_any, file_name};
 use crate::io::Bounds;
 use std::path::Path;
@@ -57,15 +58,42 @@ pub(super) fn lacks_flink_jars(path: &Path, directory: &str, bounds: &Bounds) ->
         && !is_submodule(path, directory_name, bounds)
 }
 
-/// True if a directory beside a compose file has no `bin`, and nothing suggests that it gets a Flink.
+/// True if a directory beside a compose file has files of its own but no `bin`, and nothing suggests that
+/// it gets a Flink.
 pub(super) fn lacks_flink(path: &Path, directory: &str, bounds: &Bounds) -> bool {
+    const FILLING_TEXTS: [&str; 6] = ["cp ", "ln ", "mv ", "rsync ", "tar ", "unzip "];
+
     let directory = directory.trim_end_matches('/');
-    // A missing directory can be an unpacked download, such as `flink-1.20.1`.
     let host_path = normalized(&path.with_file_name(directory));
+
+    let may_fill_it = |text: &str| {
+        let mut lines = text.lines();
+        lines.any(|line| line.contains(file_name(directory)) && contains_any(line, &FILLING_TEXTS))
+    };
+    // A variable can choose another directory, and another service can fill this one.
+    let has_other_mount = |text: String| {
+        let (mounts, source) = (text.replace("/:", ":"), format!("{directory}:"));
+        let mut targets = mounts.split(&source).skip(1);
+        mounts.contains(&format!("{directory}}}"))
+            || targets.any(|target| !target.starts_with("/opt/flink"))
+    };
+
     bounds.contain(&host_path)
-        && host_path.is_dir()
+        && has_own_file(&host_path)
         && is_never_created(path, &format!("{directory}/bin"), bounds)
+        && !is_ignored_directory(&host_path.join("bin"), bounds)
+        && !read_text(path).is_none_or(has_other_mount)
+        && !any_file_around(path, bounds, is_script, may_fill_it)
         && !may_get_flink_jars(path, bounds)
+}
+
+/// False for a directory that waits for a download: it has at most a README and hidden files.
+fn has_own_file(directory: &Path) -> bool {
+    let mut entries = std::fs::read_dir(directory).into_iter().flatten().flatten();
+    entries.any(|entry| {
+        let name = entry.file_name().to_string_lossy().to_lowercase();
+        !name.starts_with('.') && !name.starts_with("readme")
+    })
 }
 
 /// `name` is the last part of the directory's path.

@@ -20,7 +20,7 @@ impl IncludingFile<'_> {
     /// True if an included file can have a service, volume or network with this name.
     pub(super) fn may_define(&self, name: &str) -> bool {
         self.included_text()
-            .is_none_or(|text| text.contains(&name.to_lowercase()))
+            .is_none_or(|text| has_key(&text, &name.to_lowercase()))
     }
 
     /// True if an included file can make this name lead to a container.
@@ -51,11 +51,41 @@ impl IncludingFile<'_> {
             };
 
             let text = self.bounds.contain(&path).then(|| read_text(&path))??;
-            let further = included_paths(&text)?.into_iter();
-            open.extend(further.map(|named| path.with_file_name(named)));
+            let further = included_paths(&text)?;
+            // With `project_directory`, the further paths begin elsewhere.
+            let moves_paths = |own: &str| own.contains("project_directory");
+            if !further.is_empty() && (moves_paths(self.text) || moves_paths(&joined)) {
+                return None;
+            }
+
+            open.extend(further.iter().map(|named| path.with_file_name(named)));
             joined += &text;
             joined.push('\n');
         }
         None
     }
+}
+
+/// True for `db:` and `{"db":1}`, but not for a comment, the image `db:8` or the volume `db:/data`.
+pub(super) fn has_key(text: &str, name: &str) -> bool {
+    const QUOTES: [char; 2] = ['"', '\''];
+
+    let is_key_at = |line: &str, start: usize| {
+        let (before, after) = (&line[..start], &line[start + name.len()..]);
+        let before = before.strip_suffix(QUOTES).unwrap_or(before);
+        let begins_word = before.is_empty() || before.ends_with([' ', '{', ',']);
+
+        let ends_key = match after.strip_prefix(QUOTES) {
+            Some(rest) => rest.starts_with(':'),
+            None => after == ":" || after.starts_with(": "),
+        };
+        begins_word && ends_key
+    };
+
+    let mut lines = text.lines().filter_map(|line| line.split('#').next());
+    lines.any(|line| {
+        let line = line.trim();
+        line.match_indices(name)
+            .any(|(start, _)| is_key_at(line, start))
+    })
 }

@@ -62,7 +62,7 @@ pub(super) fn is_file_beside(compose_file: &ConfigFile, path: &str) -> bool {
 }
 
 /// True if a `.gitignore` hides a directory. Users then create it, for example with a second clone.
-fn is_ignored_directory(directory: &Path, bounds: &Bounds) -> bool {
+pub(super) fn is_ignored_directory(directory: &Path, bounds: &Bounds) -> bool {
     let Some(root) = git_root(directory) else {
         return false;
     };

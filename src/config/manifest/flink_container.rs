@@ -5,8 +5,9 @@ use super::config_map_use::{directory_as_config, unlisted_sub_path};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::container_user::{ContainerUser, has_hook_as_root, may_run_commands_as_root};
 use super::empty_lib::empty_lib;
-use super::image::{ImageVersion, known_text};
+use super::image::ImageVersion;
 use super::memory_limit::MemoryLimit;
+use super::mounted_volume::{MountedVolume, pod_volume, service_volume};
 use super::object::Object;
 use super::operator_pods::may_add_plugins;
 use super::operator_spec::operator_faults;
@@ -20,7 +21,6 @@ use super::process_variables::{MOST_VARIABLES, read_variables};
 use super::unpullable_image::unpullable_image;
 use super::workload::{container_image_maker, covers_config, image_maker, list, pod_spec, words};
 use super::workload_refusal::{kind_of_other_operator, workload_refusals};
-use crate::config::mount_text::mount_parts;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 use std::collections::HashSet;
@@ -80,15 +80,6 @@ pub(super) struct ContainerVariable {
     pub(super) place: Span,
     /// True if Kubernetes refuses the value, because it is a number or a truth value.
     pub(super) needs_quotes: bool,
-}
-
-/// A directory of a container that is on a volume.
-#[derive(Debug)]
-pub(super) struct MountedVolume {
-    pub(super) path: String,
-    /// Equal for two containers that see the same files. `None` if the file does not say it.
-    pub(super) source: Option<String>,
-    pub(super) place: Span,
 }
 
 impl FlinkContainer {
@@ -157,6 +148,9 @@ impl FlinkContainer {
         let is_known = !self.image.text.contains("hadoop")
             && !self.has_unseen_variables
             && self.variable("FLINK_PLUGINS_DIR").is_none()
+            && self
+                .variable("ENABLE_BUILT_IN_PLUGINS")
+                .is_none_or(|own| !own.value.is_empty())
             && !mount_paths.any(may_have_jars);
         let jars = plugins_of(&self.variables);
         (is_known && !jars.iter().any(|jar| jar.starts_with('$'))).then_some(jars)
@@ -566,44 +560,4 @@ fn owned_variables(part: Option<Part<'_>>) -> Vec<ContainerVariable> {
         needs_quotes: variable.needs_quotes,
     });
     owned.collect()
-}
-
-/// Reads `SOURCE:PATH[:MODE]`, or a map with `source` and `target`.
-fn service_volume(volume: Part<'_>) -> Option<MountedVolume> {
-    let Some(text) = volume.text() else {
-        let source = volume.get("source").and_then(Part::text);
-        return Some(MountedVolume {
-            place: volume.span(),
-            path: volume.get("target")?.text()?.to_owned(),
-            source: source.map(str::to_owned),
-        });
-    };
-
-    let here = text.replace("${PWD}", ".").replace("$PWD", ".");
-    let text = known_text(&here).unwrap_or(here);
-    let mut parts = mount_parts(&text);
-    let first = parts.next()?;
-    let target = parts.next();
-    Some(MountedVolume {
-        place: volume.span(),
-        path: target.unwrap_or(first).to_owned(),
-        source: target.map(|_| first.to_owned()),
-    })
-}
-
-/// Reads an entry of `volumeMounts`. Only the source of a claim is known to be the same in two pods.
-fn pod_volume(pod: Part<'_>, mount: Part<'_>) -> Option<MountedVolume> {
-    let name = mount.get("name")?.text()?;
-    let mut volumes = list(pod, "volumes");
-    let volume = volumes.find(|volume| volume.get("name").and_then(Part::text) == Some(name));
-    let claim = volume.and_then(|volume| {
-        let claim = volume.at(&["persistentVolumeClaim", "claimName"])?.text()?;
-        let below = mount.get("subPath").and_then(Part::text).unwrap_or("");
-        Some(format!("{claim}/{below}"))
-    });
-    Some(MountedVolume {
-        place: mount.span(),
-        path: mount.get("mountPath")?.text()?.to_owned(),
-        source: claim,
-    })
 }

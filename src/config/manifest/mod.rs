@@ -85,6 +85,7 @@ mod lost_argument;
 mod memory_limit;
 mod minio_server;
 mod misnamed_jar;
+mod mounted_volume;
 mod moved_neighbours;
 mod names;
 mod nested_keys;

@@ -6,8 +6,9 @@
 use super::configured_container::ConfiguredContainer;
 use super::container_directories::{DIRECTORY_OPTIONS, local_path, option_place, path_of_file_uri};
 use super::container_fault::{ContainerFault, FaultKind};
-use super::flink_container::{FlinkContainer, MountedVolume};
+use super::flink_container::FlinkContainer;
 use super::leader_options::turns_on_ha;
+use super::mounted_volume::MountedVolume;
 use crate::config::dockerfile::GivenFile;
 use std::collections::HashSet;
 use std::path::Path;

@@ -16,8 +16,8 @@ pub struct HealthCheck {
 pub enum Waiter {
     /// `dependent` only starts when the health check passes.
     HealthCheck { dependent: Option<String> },
-    /// The same for the `HEALTHCHECK` of a Dockerfile.
-    ImageHealthCheck { dependent: String },
+    /// The same for the `HEALTHCHECK` in the Dockerfile of `service`.
+    ImageHealthCheck { service: String, dependent: String },
     /// A loop in the file with this name.
     Loop { file: String },
 }

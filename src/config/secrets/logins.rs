@@ -21,7 +21,7 @@ const CLIENTS: [Client; 4] = [
     Client {
         names: "mariadb mariadb-dump mysql mysqladmin mysqldump",
         password_flags: "-p",
-        switches: "ABCEHLNRXbcdfnqstv",
+        switches: "ABCEFGHKLNQRXYabcdfijlnqrstvwx",
     },
     Client {
         names: "beeline mongo mongosh sshpass",
