@@ -174,6 +174,22 @@ fn the_pods_of_task_managers_need_the_plugin() {
 }
 
 #[test]
+fn a_task_manager_needs_no_plugin_if_the_job_manager_collects_the_state() {
+    const PLUGIN: &str =
+        "environment:\n      ENABLE_BUILT_IN_PLUGINS: flink-s3-fs-hadoop-1.18.1.jar";
+
+    for (line, expected) in [
+        ("", "only the JobManager has the plugin"),
+        ("state.checkpoint-storage: jobmanager", ""),
+        ("state.backend: jobmanager", ""),
+    ] {
+        let lines = format!("state.checkpoints.dir: s3://wren/a\n{line}");
+        let text = services([&lines, &lines]).replacen("environment:", PLUGIN, 1);
+        assert_finding("XF004", &[("compose.yaml", &text)], expected);
+    }
+}
+
+#[test]
 fn further_connectors_are_separate_jars() {
     let text = cluster("volumes: ['./a.sql:/a.sql']");
     for (connector, jar) in [

@@ -236,3 +236,22 @@ fn an_override_file_can_include_a_name() {
         assert_finding("MA020", &files, "");
     }
 }
+
+#[test]
+fn an_included_file_can_have_the_host_of_a_mounted_file() {
+    let mount = "volumes: ['./flink-conf.yaml:/opt/flink/conf/flink-conf.yaml:ro']";
+    let main = format!("include: [parts/a.yaml]\n{}", cluster(mount));
+
+    for (service, expected) in [
+        ("shop", "no service is called jobmanager"),
+        ("jobmanager", ""),
+    ] {
+        let part = format!("services: {{{service}: {{image: a}}}}");
+        let files = [
+            ("compose.yaml", &*main),
+            ("flink-conf.yaml", "jobmanager.rpc.address: jobmanager\n"),
+            ("parts/a.yaml", &part),
+        ];
+        assert_finding("XF009", &files, expected);
+    }
+}

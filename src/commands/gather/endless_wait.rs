@@ -48,22 +48,25 @@ const INSTALLING_TEXTS: [&str; 10] = [
 pub(super) fn failing_health_check(file: &ConfigFile, check: &HealthCheck) -> Option<FaultKind> {
     let service = WaitingService::new(find_service(file, &check.service)?, &file.bounds);
     let dependent = check.dependent.clone();
-    let failure = match (&check.commands, service.failing_image_check()) {
-        (Some(commands), _) => commands.iter().find_map(|command| {
+
+    if check.commands.is_none()
+        && let Some(failure) = service.failing_image_check()
+    {
+        let waiter = Waiter::ImageHealthCheck {
+            service: check.service.clone(),
+            dependent: dependent?,
+        };
+        return Some(FaultKind::EndlessWait(waiter, failure));
+    }
+
+    let failure = match &check.commands {
+        Some(commands) => commands.iter().find_map(|command| {
             service
                 .unstartable_check(command)
                 .or_else(|| service.failure(command))
         })?,
-        (None, Some(failure)) => {
-            let waiter = Waiter::ImageHealthCheck {
-                service: check.service.clone(),
-                dependent: dependent?,
-            };
-            return Some(FaultKind::EndlessWait(waiter, failure));
-        }
-        (None, None) => service.missing_health_check()?,
+        None => service.missing_health_check()?,
     };
-
     Some(FaultKind::EndlessWait(
         Waiter::HealthCheck { dependent },
         failure,

@@ -125,6 +125,14 @@ impl<'a> KnownService<'a> {
             .then(|| id.to_owned())
     }
 
+    /// True if the tasks send their state to this JobManager, and write no checkpoints themselves.
+    fn collects_state(&self) -> bool {
+        [options::CHECKPOINT_STORAGE, options::STATE_BACKEND]
+            .into_iter()
+            .filter_map(|names| self.value(options::key_in(names, self.version)))
+            .any(|value| value.trim().eq_ignore_ascii_case("jobmanager"))
+    }
+
     /// Reports a directory for checkpoints that only the JobManager can open.
     fn missing_plugin(&self, job_manager: &Self) -> Option<FaultKind> {
         let directory = self.value(options::key_in(options::CHECKPOINTS, self.version))?;
@@ -137,6 +145,7 @@ impl<'a> KnownService<'a> {
 
         let is_missing = has_plugin(job_manager)?
             && !has_plugin(self)?
+            && !job_manager.collects_state()
             && self.value("fs.allowed-fallback-filesystems").is_none();
         is_missing.then(|| FaultKind::PluginOnlyInJobManager {
             scheme: scheme.to_owned(),

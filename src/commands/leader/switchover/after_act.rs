@@ -104,9 +104,9 @@ pub(super) fn check_old_leaders(
         let url = old_leader.rest.clone();
         let health = match url.filter(|url| new_address.as_deref() != Some(authority(url))) {
             Some(url) => standby_check::ask(url, FINDING_LEADER, situation.access.timeout),
-            None => {
-                StandbyHealth::Unknown("fctl knows no REST address that only it has".to_owned())
-            }
+            None => StandbyHealth::Unknown(
+                "its REST address is unknown, or is that of the new leader".to_owned(),
+            ),
         };
 
         match health {
