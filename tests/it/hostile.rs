@@ -272,6 +272,27 @@ fn a_port_that_is_no_namenode() {
 }
 
 #[test]
+fn a_namenode_port_that_closes_the_connection() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let server = playing(|stream| {
+        // If unread bytes were left, the client would get a reset instead of an end.
+        stream.shutdown(std::net::Shutdown::Write)?;
+        std::io::copy(stream, &mut std::io::sink()).map(drop)
+    });
+    let address = server.address();
+    let conf = dir.path().join("flink-conf.yaml");
+    let text = format!("high-availability.storageDir: hdfs://{address}/flink\n");
+    std::fs::write(&conf, text).expect("a file");
+
+    let conf = conf.to_str().expect("UTF-8");
+    let list = fctl(["recovery", "list", "--only", "storage", "--conf", conf]);
+    let run = list.run().exits(3);
+
+    let cause = format!("{address}: the server closed the connection");
+    assert!(run.stderr.contains(&cause), "{run:#?}");
+}
+
+#[test]
 fn a_quorum_of_ten_thousand_members() {
     let dir = tempfile::tempdir().expect("a directory");
     let conf = dir.path().join("flink-conf.yaml");

@@ -16,6 +16,7 @@ pub(crate) const SUPERUSER: &str = "hdfs";
 pub(crate) const OWNER: &str = "flink";
 
 pub(crate) const NAMENODE: &str = "org.apache.hadoop.hdfs.server.namenode.NameNode";
+pub(crate) const DATANODE: &str = "org.apache.hadoop.hdfs.server.datanode.DataNode";
 
 /// The servers and their tools; all of it ends with this value.
 #[derive(Debug)]
@@ -78,11 +79,7 @@ impl Hdfs {
         format(dir.path());
         let namenode = |index: usize| at(name(index), NAMENODE, &[id(index)]);
         let namenodes = [Some(namenode(0)), Some(namenode(1))];
-        let datanode = at(
-            "dn1",
-            "org.apache.hadoop.hdfs.server.datanode.DataNode",
-            &[],
-        );
+        let datanode = at("dn1", DATANODE, &[]);
         let mut hdfs = Self {
             rpc,
             http,
@@ -96,7 +93,7 @@ impl Hdfs {
         }
         hdfs.transition_to_active(0);
         for index in 0..2 {
-            hdfs.sees_the_datanode(index);
+            hdfs.wait_for_datanodes(index, 1);
         }
         if trash > 0 {
             // The trash is made below a home directory, which users cannot make for themselves.
@@ -163,6 +160,23 @@ impl Hdfs {
         self.answers(index);
     }
 
+    /// Starts a second DataNode, and returns the processes of both.
+    pub(crate) fn add_datanode(&mut self) -> [u32; 2] {
+        let data = self.dir.path().join("data/dn2");
+        let mut args = vec![format!("-Ddfs.datanode.data.dir=file://{}", data.display())];
+        for name in ["address", "ipc.address", "http.address"] {
+            args.push(format!("-Ddfs.datanode.{name}={}", sites::at(port())));
+        }
+
+        let second = launch(self.dir.path(), "dn2", DATANODE, &args);
+        let pids = [self.others[1].id(), second.id()];
+        self.others.push(second);
+        for index in 0..2 {
+            self.wait_for_datanodes(index, 2);
+        }
+        pids
+    }
+
     /// Makes NameNode 0 or 1 the active one, whatever the other does: it must be down or standby.
     pub(crate) fn transition_to_active(&self, index: usize) {
         let args = [
@@ -182,6 +196,15 @@ impl Hdfs {
         self.admin(
             "haadmin",
             &["-ns", "ns1", "-transitionToStandby", name(index)],
+        );
+    }
+
+    /// Makes a standby an observer, which answers calls that only read. It lags by up to two
+    /// minutes, because it reads only the finished parts of the journal.
+    pub(crate) fn transition_to_observer(&self, index: usize) {
+        self.admin(
+            "haadmin",
+            &["-ns", "ns1", "-transitionToObserver", name(index)],
         );
     }
 
@@ -291,11 +314,11 @@ impl Hdfs {
         });
     }
 
-    fn sees_the_datanode(&self, index: usize) {
+    fn wait_for_datanodes(&self, index: usize, count: usize) {
         wait("the DataNode", Duration::from_secs(60), || {
             let live =
                 &bean(self.http[index], "NameNode", "FSNamesystemState")?["NumLiveDataNodes"];
-            (live == 1).then_some(())
+            (live == count).then_some(())
         });
     }
 }

@@ -13,6 +13,8 @@ mod fctl;
 mod flink;
 mod full_storage;
 mod hdfs;
+mod hdfs_clients;
+mod hdfs_outages;
 mod healing;
 #[path = "../oracle/jars.rs"]
 mod jars;

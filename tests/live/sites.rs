@@ -2,23 +2,24 @@
 
 use crate::hdfs::{OWNER, SUPERUSER};
 use crate::machine::port;
-use std::fmt::Write as _;
 use std::path::Path;
 
 /// What servers and tools log.
 pub(crate) const LOG4J: &str = "log4j.rootLogger=INFO, out\nlog4j.appender.out=org.apache.log4j.ConsoleAppender\nlog4j.appender.out.target=System.err\nlog4j.appender.out.layout=org.apache.log4j.PatternLayout\nlog4j.appender.out.layout.ConversionPattern=%d{yyyy-MM-dd HH:mm:ss.SSS} %p %c{2} %m%n\nlog4j.logger.org.apache.hadoop.util.NativeCodeLoader=ERROR\n";
 
+const END: &str = "</configuration>\n";
+
 /// The text of a configuration file.
 pub(crate) fn properties(list: &[(&str, String)]) -> String {
     let mut text = String::from("<?xml version=\"1.0\"?>\n<configuration>\n");
     for (name, value) in list {
-        let _ = writeln!(
-            text,
-            "  <property><name>{name}</name><value>{value}</value></property>"
-        );
+        text.push_str(&property_line(name, value));
     }
-    text.push_str("</configuration>\n");
-    text
+    text + END
+}
+
+fn property_line(name: &str, value: &str) -> String {
+    format!("  <property><name>{name}</name><value>{value}</value></property>\n")
 }
 
 /// The names and values of a configuration file.
@@ -39,6 +40,26 @@ pub(crate) fn write_site(file: &Path, site: &[(String, String)]) {
         .map(|(name, value)| (name.as_str(), value.clone()));
     let all: Vec<(&str, String)> = all.collect();
     std::fs::write(file, properties(&all)).expect("a file");
+}
+
+/// Copies the two files of a client to the directory `to`, and adds options to `hdfs-site.xml`.
+pub(crate) fn copy_with(from: &Path, to: &Path, options: &[(String, String)]) {
+    for name in ["core-site.xml", "hdfs-site.xml"] {
+        std::fs::copy(from.join(name), to.join(name)).expect("a copy");
+    }
+    add_options(&to.join("hdfs-site.xml"), options);
+}
+
+/// Adds options at the end of a file, where they replace earlier ones.
+pub(crate) fn add_options(file: &Path, options: &[(String, String)]) {
+    let mut added = String::new();
+    for (name, value) in options {
+        added.push_str(&property_line(name, value));
+    }
+
+    let before = std::fs::read_to_string(file).expect("a file");
+    let after = before.replace(END, &format!("{added}{END}"));
+    std::fs::write(file, after).expect("a file");
 }
 
 /// The jars bring no web pages, so the servers of HDFS need empty ones on their class path.
@@ -89,6 +110,8 @@ pub(crate) fn configure(dir: &Path, rpc: [u16; 2], http: [u16; 2], journal: [u16
         ("dfs.ha.fencing.methods", text("shell(/bin/true)")),
         ("dfs.ha.tail-edits.period", text("1s")),
         ("dfs.namenode.handler.count", text("4")),
+        // An observer needs it.
+        ("dfs.namenode.state.context.enabled", text("true")),
         ("dfs.namenode.safemode.extension", text("0")),
         (
             "dfs.namenode.datanode.registration.ip-hostname-check",

@@ -33,7 +33,7 @@ pub(crate) fn as_owner(args: &[&str]) -> Run {
     run_with(args, &[("HADOOP_USER_NAME", OWNER)])
 }
 
-fn names(report: &Value) -> Vec<String> {
+pub(crate) fn names(report: &Value) -> Vec<String> {
     let list = report["data"].as_array().expect("a list");
     let path = |f: &Value| f["path"].as_str().expect("a path").to_owned();
     list.iter().map(path).collect()
@@ -86,7 +86,7 @@ fn survives_a_failover(hdfs: &mut Hdfs, conf: &str, hadoop: &str) {
     println!("{MANY} files through a failover: at most {largest} MiB");
 }
 
-fn signal(pid: u32, name: &str) {
+pub(crate) fn signal(pid: u32, name: &str) {
     let sent = Command::new("kill").args([name, &pid.to_string()]).status();
     assert!(sent.expect("kill runs").success());
 }

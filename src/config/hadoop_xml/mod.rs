@@ -239,10 +239,13 @@ impl HadoopConf {
         (!authority.is_empty()).then(|| authority.to_owned())
     }
 
-    /// True if the name is a nameservice: a logical name for two or more NameNodes.
-    pub fn is_nameservice(&self, name: &str) -> bool {
+    /// The nameservice in the authority of a URI: a logical name for two or more NameNodes. Hadoop
+    /// ignores the default port behind it. `None` if the authority is a host.
+    pub fn nameservice<'a>(&self, authority: &'a str) -> Option<&'a str> {
+        let name = authority.strip_suffix(":8020").unwrap_or(authority);
         self.values
             .contains_key(&format!("dfs.ha.namenodes.{name}"))
+            .then_some(name)
     }
 
     /// The NameNodes of a nameservice, or the only NameNode.
@@ -253,11 +256,12 @@ impl HadoopConf {
             https: self.trimmed(&format!("dfs.namenode.https-address{suffix}")),
         };
 
-        let ids = self.list(&format!("dfs.ha.namenodes.{authority}"));
+        let name = self.nameservice(authority).unwrap_or(authority);
+        let ids = self.list(&format!("dfs.ha.namenodes.{name}"));
         if ids.is_empty() {
             return vec![namenode("")];
         }
-        let suffixes = ids.iter().map(|id| format!(".{authority}.{id}"));
+        let suffixes = ids.iter().map(|id| format!(".{name}.{id}"));
         suffixes.map(|suffix| namenode(&suffix)).collect()
     }
 

@@ -57,7 +57,9 @@ fn old_names_and_final_values_over_several_files() {
         .expect("a site file");
 
     assert_eq!(conf.default_authority().as_deref(), Some("ns1"));
-    assert!(conf.is_nameservice("ns1"));
+    assert_eq!(conf.nameservice("ns1"), Some("ns1"));
+    assert_eq!(conf.nameservice("ns1:8020"), Some("ns1"));
+    assert_eq!(conf.nameservice("ns1:9000"), None);
     assert_eq!(conf.list("dfs.ha.namenodes.ns1"), ["a", "b"]);
     let rpc: Vec<_> = conf.namenodes("ns1").into_iter().map(|n| n.rpc).collect();
     assert_eq!(rpc, [None, Some("h:1".to_owned())]);

@@ -90,12 +90,13 @@ async fn remove_local(path: &str) -> Result<(), Undone> {
 }
 
 async fn remove_hdfs(hdfs: &Hdfs, path: &str, to_trash: bool) -> Result<Option<String>, Undone> {
-    let client = hdfs.client();
+    let unchanged = |error: HdfsError| Undone::Nothing(hdfs.failure(&error).text());
+    let client = hdfs.client().await.map_err(unchanged)?;
     match client.get_file_info(path).await {
         Ok(status) if status.isdir => return Err(Undone::Nothing("it is a directory".to_owned())),
         Ok(_) => {}
         Err(HdfsError::FileNotFound(_)) => return Ok(None),
-        Err(error) => return Err(Undone::Nothing(hdfs.failure(&error).text())),
+        Err(error) => return Err(unchanged(error)),
     }
 
     let to_undone = |error: HdfsError| match error {
@@ -103,7 +104,7 @@ async fn remove_hdfs(hdfs: &Hdfs, path: &str, to_trash: bool) -> Result<Option<S
             "HDFS has no trash (fs.trash.interval is 0); --skip-trash deletes files for good"
                 .to_owned(),
         ),
-        error if Hdfs::is_refusal(&error) => Undone::Nothing(hdfs.failure(&error).text()),
+        error if Hdfs::is_refusal(&error) => unchanged(error),
         error => Undone::Unsure(hdfs.failure(&error).text()),
     };
 

@@ -4,6 +4,7 @@ use super::files::Remover;
 use super::undone::Undone;
 use crate::io::files::write::{FileUse, write};
 use crate::io::storage::Hdfs;
+use hdfs_native::HdfsError;
 use hdfs_native::client::WriteOptions;
 use std::path::Path;
 use std::time::Duration;
@@ -58,22 +59,25 @@ async fn write_local(path: &str, bytes: Vec<u8>) -> Result<(), Undone> {
 
 /// Writes a new file beside the old one, and renames it.
 async fn write_hdfs(hdfs: &Hdfs, path: &str, bytes: Vec<u8>) -> Result<(), Undone> {
+    let reason = |error: &HdfsError| format!("{path}: {}", hdfs.failure(error).text());
+    let client = hdfs.client().await;
+    let client = client.map_err(|error| Undone::Nothing(reason(&error)))?;
+
     // If the renaming fails, this file stays. Flink does not read files with this name.
     let temporary_path = format!("{path}.fctl");
     let writing = async {
         let options = WriteOptions::default().overwrite(true);
-        let mut writer = hdfs.client().create(&temporary_path, options).await?;
+        let mut writer = client.create(&temporary_path, options).await?;
         writer.write_bytes(bytes.into()).await?;
         writer.close().await?;
-        hdfs.client().rename(&temporary_path, path, true).await
+        client.rename(&temporary_path, path, true).await
     };
 
     writing.await.map_err(|error| {
-        let reason = format!("{path}: {}", hdfs.failure(&error).text());
         if Hdfs::is_refusal(&error) {
-            Undone::Nothing(reason)
+            Undone::Nothing(reason(&error))
         } else {
-            Undone::Unsure(reason)
+            Undone::Unsure(reason(&error))
         }
     })
 }

@@ -1,21 +1,31 @@
 //! Reads `hdfs:` and `viewfs:` with the crate hdfs-native.
 
 use super::api::{Storage, StorageFailure, StoredEntry};
+use super::hdfs_failure::{is_from_standby, storage_failure};
+use super::hdfs_options::{ClientOptions, client_authority, options_of_clients};
 use crate::cluster::storage::{FileSystem, Unwritable};
 use crate::config::hadoop_xml::HadoopConf;
 use crate::io::login::{self, LoginFailure, TicketSource};
 use crate::words::size;
-use futures::StreamExt as _;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
+use futures::{StreamExt as _, TryFutureExt as _};
 use hdfs_native::client::FileStatus;
 use hdfs_native::{Client, ClientBuilder, HdfsError};
+use std::sync::OnceLock;
 use std::time::Duration;
+
+const MAX_HEAD_START: Duration = Duration::from_millis(500);
 
 /// An HDFS, reached by one NameNode or by a nameservice.
 #[derive(Debug, Clone)]
 pub struct Hdfs {
-    client: Client,
+    /// One client for each NameNode, which it asks first. Never empty.
+    clients: Vec<Client>,
+    /// The client that got an answer first.
+    chosen: OnceLock<Client>,
+    /// How long a client can take before the next one begins.
+    head_start: Duration,
     /// The nameservice and its NameNodes, for messages.
     namenodes: String,
     /// What a new file takes of a space quota until it is closed: a whole block, times its
@@ -23,119 +33,75 @@ pub struct Hdfs {
     new_file_bytes: u64,
 }
 
-/// Hadoop options that make a call fail within `deadline` if no NameNode answers.
-///
-/// Without them such a call lasts three minutes, and a time limit from outside would lose its
-/// cause. hdfs-native asks each NameNode in turn, and sleeps after each round, twice as long each
-/// time.
-fn retry_options(namenodes: usize, deadline: Duration) -> [(&'static str, String); 3] {
-    const MAX_SLEEP_MS: u128 = 500;
-
-    // A quarter of the time is left for the calls themselves. The first two rounds sleep 200 and
-    // 400 ms.
-    let left_ms = (deadline.as_millis() * 3 / 4).saturating_sub(600);
-    let rounds = 1 + usize::try_from(left_ms / MAX_SLEEP_MS).unwrap_or(0);
-    [
-        (
-            "dfs.client.failover.max.attempts",
-            (rounds * namenodes).to_string(),
-        ),
-        ("dfs.client.failover.sleep.base.millis", "100".to_owned()),
-        (
-            "dfs.client.failover.sleep.max.millis",
-            MAX_SLEEP_MS.to_string(),
-        ),
-    ]
-}
-
-/// Hadoop's options in the form that hdfs-native understands. It does not remove blanks, and takes
-/// every other spelling of `simple` for Kerberos.
-fn client_options(conf: &HadoopConf) -> Vec<(String, String)> {
-    let mut options = conf.pairs();
-    for (name, value) in &mut options {
-        let is_list = name.starts_with("dfs.ha.namenodes.") || name == "dfs.nameservices";
-        *value = if is_list {
-            conf.list(name).join(",")
-        } else if name == "hadoop.security.authentication" {
-            value.trim().to_ascii_lowercase()
-        } else {
-            value.trim().to_owned()
-        };
-    }
-
-    // hdfs-native refuses a login without Kerberos if the calls are to be protected.
-    let uses_kerberos = options
-        .iter()
-        .any(|(name, value)| name == "hadoop.security.authentication" && value != "simple");
-    options.retain(|(name, _)| uses_kerberos || name != "hadoop.rpc.protection");
-    options
-}
-
 impl Hdfs {
-    /// Makes a client without connecting. Its calls fail within about `deadline` if no NameNode
-    /// answers.
+    /// Prepares the clients without connecting. Their calls fail within about `deadline` if no
+    /// NameNode answers.
     ///
     /// # Errors
     /// Fails if the settings are not valid.
     pub fn open(fs: &FileSystem, conf: &HadoopConf, deadline: Duration) -> Result<Self, String> {
-        let authority = with_port(&fs.authority, conf);
-        let url = format!("{}://{authority}", fs.scheme);
-        let namenodes = conf.namenodes(&fs.authority).into_iter();
-        let addresses: Vec<String> = namenodes.filter_map(|namenode| namenode.rpc).collect();
-
-        let mut options = client_options(conf);
-        let retry_options = retry_options(addresses.len().max(1), deadline);
-        options.extend(retry_options.map(|(key, value)| (key.to_owned(), value)));
-
-        // HDFS needs no password, but some people write one into the URL. Messages must not show
-        // it.
-        let without_password = authority
-            .rsplit('@')
-            .next()
-            .unwrap_or(&authority)
-            .to_owned();
-        let namenodes = if addresses.is_empty() || !conf.is_nameservice(&fs.authority) {
-            without_password
-        } else {
-            format!("{without_password} ({})", addresses.join(", "))
-        };
+        let namenodes = namenodes_text(fs, conf);
+        let tickets = tickets(fs, conf).map_err(|failure| format!("{namenodes}: {failure}"))?;
+        let url = format!("{}://{}", fs.scheme, client_authority(fs, conf));
 
         // Without a directory, hdfs-native would add the files in $HADOOP_CONF_DIR or $HADOOP_HOME to
-        // these options. /dev/null contains no file.
-        let builder = ClientBuilder::new()
-            .with_url(url)
-            .with_config_dir("/dev/null")
-            .with_config(options);
-        let tickets = tickets(fs, conf).map_err(|failure| format!("{namenodes}: {failure}"))?;
-        match with_tickets(builder, tickets).build() {
-            Ok(client) => Ok(Self {
-                client,
-                namenodes,
-                new_file_bytes: new_file_bytes(conf),
-            }),
-            Err(error) => Err(error_text(&error, &namenodes)),
-        }
+        // the options. /dev/null contains no file.
+        let build = |options: ClientOptions| {
+            let builder = ClientBuilder::new()
+                .with_url(&url)
+                .with_config_dir("/dev/null")
+                .with_config(options);
+            let built = with_tickets(builder, tickets.clone()).build();
+            built.map_err(|error| storage_failure(&error, &namenodes).text())
+        };
+        let options = options_of_clients(fs, conf, deadline);
+        let clients = options.into_iter().map(build).collect::<Result<_, _>>()?;
+
+        Ok(Self {
+            clients,
+            chosen: OnceLock::new(),
+            head_start: MAX_HEAD_START.min(deadline / 8),
+            namenodes,
+            new_file_bytes: new_file_bytes(conf),
+        })
     }
 
-    /// The client of hdfs-native, for the code that writes.
-    pub(crate) fn client(&self) -> &Client {
-        &self.client
+    /// A client that reaches the active NameNode.
+    ///
+    /// hdfs-native asks the next NameNode only if the one before has refused. So if the host of
+    /// the first one is down or hangs, the time is over before it asks the active one.
+    pub(crate) async fn client(&self) -> Result<&Client, HdfsError> {
+        if let [only] = &self.clients[..] {
+            return Ok(only);
+        }
+        if let Some(chosen) = self.chosen.get() {
+            return Ok(chosen);
+        }
+
+        // Each further client only begins if those before are slow.
+        let attempts = self.clients.iter().zip(0..).map(|(client, position)| {
+            Box::pin(async move {
+                tokio::time::sleep(self.head_start * position).await;
+                check_reachable(client).await.map(|()| client)
+            })
+        });
+        let (first_answer, ..) = futures::future::select_all(attempts).await;
+        first_answer.map(|client| self.chosen.get_or_init(|| client.clone()))
     }
 
     /// The kind of an error, and its text.
     pub(crate) fn failure(&self, error: &HdfsError) -> StorageFailure {
-        match error {
-            HdfsError::FileNotFound(_) => StorageFailure::Missing,
-            HdfsError::PermissionDenied(_) => {
-                StorageFailure::Denied(error_text(error, &self.namenodes))
-            }
-            HdfsError::RPCError(class, _) | HdfsError::FatalRPCError(class, _)
-                if class.ends_with(".AccessControlException") =>
-            {
-                StorageFailure::Denied(error_text(error, &self.namenodes))
-            }
-            _ => StorageFailure::Failed(error_text(error, &self.namenodes)),
+        storage_failure(error, &self.namenodes)
+    }
+
+    /// The first `limit` bytes of a file.
+    async fn read_start(&self, path: &str, limit: usize) -> Result<Vec<u8>, HdfsError> {
+        let reader = self.client().await?.read(path).await?;
+        let length = reader.file_length().min(limit);
+        if length == 0 {
+            return Ok(Vec::new());
         }
+        Ok(reader.read_range(0, length).await?.to_vec())
     }
 
     /// True if the NameNode has refused a call, so that nothing was changed.
@@ -145,6 +111,29 @@ impl Hdfs {
             HdfsError::FileNotFound(_) | HdfsError::PermissionDenied(_) | HdfsError::RPCError(..)
         )
     }
+}
+
+/// Fails if no active NameNode answers. Its answer can be an error, because a router or Ranger can
+/// hide the root directory.
+async fn check_reachable(client: &Client) -> Result<(), HdfsError> {
+    match client.get_file_info("/").await {
+        Err(error) if is_from_standby(&error) || !Hdfs::is_refusal(&error) => Err(error),
+        _ => Ok(()),
+    }
+}
+
+/// `nn:8020`, or `ns1 (nn1:8020, nn2:8020)`
+fn namenodes_text(fs: &FileSystem, conf: &HadoopConf) -> String {
+    // HDFS needs no password, but some people write one into the URL. Messages must not show it.
+    let authority = client_authority(fs, conf);
+    let name = authority.rsplit('@').next().unwrap_or(&authority);
+
+    let namenodes = conf.namenodes(&fs.authority).into_iter();
+    let addresses: Vec<String> = namenodes.filter_map(|namenode| namenode.rpc).collect();
+    if addresses.is_empty() || conf.nameservice(&fs.authority).is_none() {
+        return name.to_owned();
+    }
+    format!("{name} ({})", addresses.join(", "))
 }
 
 /// Logs in before a reading begins, because the KDC has deadlines of its own.
@@ -220,83 +209,16 @@ fn parse_block_size(text: &str) -> Option<u64> {
     number.checked_mul(1 << (10 * exponent))
 }
 
-/// Adds the default port to a host without one, which hdfs-native would take for a nameservice.
-fn with_port(authority: &str, conf: &HadoopConf) -> String {
-    let has_port = authority
-        .rsplit_once(':')
-        .is_some_and(|(_, port)| !port.is_empty() && port.bytes().all(|b| b.is_ascii_digit()));
-    if has_port || authority.is_empty() || conf.is_nameservice(authority) {
-        authority.to_owned()
-    } else {
-        format!("{authority}:8020")
-    }
-}
-
-/// The cause of an error on one line, without the Java stack trace that a NameNode sends.
-fn error_text(error: &HdfsError, namenodes: &str) -> String {
-    let text = match error {
-        HdfsError::IOError(inner) => inner.to_string(),
-        HdfsError::RPCError(class, message) | HdfsError::FatalRPCError(class, message) => {
-            let class_name = class.rsplit('.').next().unwrap_or(class);
-            let first_line = message.lines().next().unwrap_or("");
-            let cause = first_line
-                .strip_prefix(class.as_str())
-                .unwrap_or(first_line)
-                .trim_start_matches([':', ' ']);
-            match class_name {
-                "StandbyException" => {
-                    "the NameNode is a standby, and no other NameNode is active".to_owned()
-                }
-                "AccessControlException" => denial_text(cause),
-                _ => format!("{class_name}: {cause}"),
-            }
-        }
-        HdfsError::PermissionDenied(message) => denial_text(message.lines().next().unwrap_or("")),
-        HdfsError::GSSAPIError(_, _, text) => format!("the Kerberos login failed: {}", text.trim()),
-        other => other.to_string().lines().next().unwrap_or("").to_owned(),
-    };
-
-    if text.contains("Connection refused") {
-        format!("{namenodes}: connection refused")
-    } else if text.contains("SIMPLE authentication is not enabled") {
-        format!(
-            "{namenodes}: the NameNode requires Kerberos, for which core-site.xml must set \
-             hadoop.security.authentication to kerberos"
-        )
-    } else if text.contains("RPC listener disconnected") {
-        format!(
-            "{namenodes}: the server closed the connection; it is not a NameNode, or it requires Kerberos, \
-             for which core-site.xml must set hadoop.security.authentication to kerberos"
-        )
-    } else if text.contains("All DataNodes failed") && login::current().kerberos.has_logged_in() {
-        format!(
-            "{namenodes}: no DataNode hands out the data; check that they run, and that hdfs-site.xml has the \
-             cluster's dfs.data.transfer.protection"
-        )
-    } else {
-        format!("{namenodes}: {text}")
-    }
-}
-
-/// `cause` is the NameNode's: `Permission denied: user=etl, access=READ, inode="/flink":...`.
-fn denial_text(cause: &str) -> String {
-    let details = cause.trim_start_matches("Permission denied: ");
-    let kerberos = &login::current().kerberos;
-    match kerberos.has_logged_in().then(|| kerberos.principal()) {
-        Some(Ok(principal)) => format!(
-            "permission denied for {principal}: {details}; log in as Flink's user, or as a superuser of HDFS"
-        ),
-        _ => format!("permission denied: {details}"),
-    }
-}
-
 impl Storage for Hdfs {
     fn list<'a>(
         &'a self,
         directory: &'a str,
     ) -> BoxStream<'a, Result<StoredEntry, StorageFailure>> {
-        let listing = self.client.list_status_iter(directory, false).into_stream();
+        let listing = self
+            .client()
+            .map_ok(|client| client.list_status_iter(directory, false).into_stream());
         listing
+            .try_flatten_stream()
             .map(|item| match item {
                 Ok(status) => Ok(entry(status)),
                 Err(error) => Err(self.failure(&error)),
@@ -308,7 +230,8 @@ impl Storage for Hdfs {
     /// but fctl does not ask for them, because the NameNode would have to count all their files.
     fn unwritable<'a>(&'a self, directory: &'a str) -> BoxFuture<'a, Option<Unwritable>> {
         Box::pin(async move {
-            let summary = self.client.get_content_summary(directory).await.ok()?;
+            let client = self.client().await.ok()?;
+            let summary = client.get_content_summary(directory).await.ok()?;
             // Without a quota, the NameNode answers -1, which is read as a very large number.
             let if_set = |quota: u64| (quota <= i64::MAX.unsigned_abs()).then_some(quota);
 
@@ -336,7 +259,10 @@ impl Storage for Hdfs {
 
     fn stat<'a>(&'a self, path: &'a str) -> BoxFuture<'a, Result<StoredEntry, StorageFailure>> {
         Box::pin(async move {
-            let status = self.client.get_file_info(path).await;
+            let status = self
+                .client()
+                .and_then(|client| client.get_file_info(path))
+                .await;
             status.map(entry).map_err(|error| self.failure(&error))
         })
     }
@@ -347,17 +273,14 @@ impl Storage for Hdfs {
         limit: u64,
     ) -> BoxFuture<'a, Result<Vec<u8>, StorageFailure>> {
         Box::pin(async move {
-            let failed = |error: HdfsError| self.failure(&error);
-            let reader = self.client.read(path).await.map_err(failed)?;
-
             let limit = usize::try_from(limit).unwrap_or(usize::MAX);
-            let length = reader.file_length().min(limit);
-            if length == 0 {
-                return Ok(Vec::new());
-            }
+            let mut bytes = self.read_start(path, limit).await;
 
-            let bytes = reader.read_range(0, length).await.map_err(failed)?;
-            Ok(bytes.to_vec())
+            // A DataNode gets half of the time. If it has the only replica, it gets the rest, too.
+            if matches!(bytes, Err(HdfsError::DataTransferError(_))) {
+                bytes = self.read_start(path, limit).await;
+            }
+            bytes.map_err(|error| self.failure(&error))
         })
     }
 }

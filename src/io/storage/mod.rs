@@ -8,6 +8,8 @@ mod checkpoint_search;
 mod contents;
 mod hadoop;
 mod hdfs;
+mod hdfs_failure;
+mod hdfs_options;
 mod local;
 mod open;
 mod pointed_files;

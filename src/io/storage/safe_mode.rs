@@ -4,6 +4,8 @@ use crate::cluster::storage::FileSystem;
 use crate::config::hadoop_xml::{HadoopConf, NameNode};
 use crate::io::http;
 use crate::io::login::{self, LoginNote};
+use futures::StreamExt as _;
+use futures::stream::FuturesUnordered;
 use serde_json::Value;
 use std::time::Duration;
 
@@ -18,13 +20,11 @@ pub(super) struct NameNodes {
 pub(super) async fn ask_namenodes(urls: Vec<String>, deadline: Duration) -> NameNodes {
     let mut answer_of_standbys = NameNodes::default();
 
-    for url in &urls {
-        let Ok(client) = http::hadoop_client(url, deadline) else {
-            continue;
-        };
-        let status = read_bean(&client, url, "NameNodeStatus");
-        let info = read_bean(&client, url, "NameNodeInfo");
-        let (Some(status), Some(info)) = futures::join!(status, info) else {
+    // All are asked at once, because the host of a standby can be down.
+    let requests = urls.iter().map(|url| read_beans(url, deadline));
+    let mut answers: FuturesUnordered<_> = requests.collect();
+    while let Some(answer) = answers.next().await {
+        let Some((status, info)) = answer else {
             continue;
         };
 
@@ -85,6 +85,15 @@ fn web_address(address: &str, rpc: &str) -> String {
         _ => without_user,
     };
     format!("{host}:{port}")
+}
+
+/// The beans `NameNodeStatus` and `NameNodeInfo`.
+async fn read_beans(url: &str, deadline: Duration) -> Option<(Value, Value)> {
+    let client = http::hadoop_client(url, deadline).ok()?;
+    let status = read_bean(&client, url, "NameNodeStatus");
+    let info = read_bean(&client, url, "NameNodeInfo");
+    let (status, info) = futures::join!(status, info);
+    status.zip(info)
 }
 
 async fn read_bean(client: &http::Client, base: &str, name: &str) -> Option<Value> {

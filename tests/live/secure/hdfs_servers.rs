@@ -2,14 +2,12 @@
 
 use super::hadoop::{ADMIN, Realm, WebPort};
 use super::kdc::REALM;
-use crate::hdfs::{NAMENODE, OWNER};
+use crate::hdfs::{DATANODE, NAMENODE, OWNER};
 use crate::machine::{Dir, Process, port, wait};
 use crate::sites::{self, Site};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
-
-const DATANODE: &str = "org.apache.hadoop.hdfs.server.datanode.DataNode";
 
 /// How HDFS protects its connections.
 #[derive(Debug, Clone, Copy)]

@@ -8,6 +8,7 @@ mod flink_config;
 pub(crate) mod hadoop;
 mod hadoop_operator;
 mod hdfs;
+mod hdfs_clients;
 pub(crate) mod hdfs_servers;
 pub(crate) mod kdc;
 mod kerberos_errors;
