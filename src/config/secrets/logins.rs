@@ -79,15 +79,15 @@ impl Client {
 /// Commands behind which any argument can be a password. `alias set` and `config host add` are
 /// those of MinIO's client.
 const LOGIN_COMMANDS: [&str; 9] = [
-    "alias set ",
-    "az login ",
-    "config host add ",
-    "docker login ",
-    "helm registry login ",
-    "ldappasswd ",
-    "oc login ",
-    "podman login ",
-    "sqlplus ",
+    "alias set",
+    "az login",
+    "config host add",
+    "docker login",
+    "helm registry login",
+    "ldappasswd",
+    "oc login",
+    "podman login",
+    "sqlplus",
 ];
 
 /// The signs that end a command of a shell.
@@ -119,11 +119,26 @@ pub(super) fn find_logins(text: &str) -> Vec<Span> {
 /// Where the arguments of the first of the [`LOGIN_COMMANDS`] in a line begin.
 fn login_arguments(line: &str) -> Option<usize> {
     let starts = LOGIN_COMMANDS.iter().filter_map(|command| {
-        let mut places = line.match_indices(command).map(|(start, _)| start);
-        let start = places.find(|start| !line[..*start].ends_with(char::is_alphanumeric))?;
-        Some(start + command.len())
+        let first_word = command.split(' ').next()?;
+        let places = line.match_indices(first_word).map(|(start, _)| start);
+        let arguments = places
+            .filter(|start| !line[..*start].ends_with(char::is_alphanumeric))
+            .find_map(|start| behind_words(&line[start..], command))?;
+        Some(line.len() - arguments.len())
     });
     starts.min()
+}
+
+/// The rest of a text that begins with the words of a command. They can also be the items of a
+/// list, as in `"docker", "login", ` and in Flink's `docker;login;`.
+fn behind_words<'a>(text: &'a str, command: &str) -> Option<&'a str> {
+    const SEPARATORS: [char; 6] = [' ', '\t', ',', ';', '"', '\''];
+
+    command.split(' ').try_fold(text, |rest, word| {
+        let behind = rest.strip_prefix(word)?;
+        let next = behind.trim_start_matches(SEPARATORS);
+        (next.len() < behind.len() && !next.is_empty()).then_some(next)
+    })
 }
 
 /// The parts of a line between these signs, each with its offset.
