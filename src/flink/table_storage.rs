@@ -42,6 +42,19 @@ impl Lake {
         })
     }
 
+    /// True if the code inserts into a table that can be one of this catalog. `code` has no
+    /// comments, and `connector_tables` are those of the whole project.
+    pub fn may_be_filled_by(&self, code: &str, connector_tables: &HashSet<String>) -> bool {
+        let name = self.name.to_lowercase();
+        let inserts = inserts(code).into_iter();
+        let mut in_catalog = inserts.filter(|own| own.catalog.as_ref().is_none_or(|c| *c == name));
+
+        // The code's own definition wins over one with the same name in another file.
+        let own_tables = table_names(code, |table| !has_connector(table));
+        in_catalog
+            .any(|own| own_tables.contains(&own.table) || !connector_tables.contains(&own.table))
+    }
+
     /// `the catalog lake`
     pub fn name_text(&self) -> String {
         let kind = if self.is_table { "table" } else { "catalog" };
@@ -75,7 +88,10 @@ fn filled_tables<'a>(code: &str, sql: &'a str) -> Vec<(&'a str, TableOptions)> {
         return Vec::new();
     }
 
-    let targets = insert_targets(code);
+    let targets: HashSet<String> = inserts(code)
+        .into_iter()
+        .map(|insert| insert.table)
+        .collect();
     let tables = definitions(sql).into_iter();
     let filled = tables.filter(|table| targets.contains(&table.name.to_lowercase()));
     filled
@@ -83,42 +99,63 @@ fn filled_tables<'a>(code: &str, sql: &'a str) -> Vec<(&'a str, TableOptions)> {
         .collect()
 }
 
-/// True if the code inserts into a table for which it names no connector. Such a table can be one
-/// of a catalog. `code` has no comments.
-pub fn may_fill_catalog(code: &str) -> bool {
-    let sql = joined_sql(code);
-    let tables = definitions(&sql);
-    let has_connector = |table: &TableDefinition<'_>| {
-        table
-            .options()
-            .is_some_and(|options| options.get("connector").is_some())
-    };
-
-    insert_targets(code).iter().any(|target| {
-        let mut own = tables
-            .iter()
-            .filter(|table| table.name.eq_ignore_ascii_case(target))
-            .peekable();
-        own.peek().is_none() || !own.all(has_connector)
-    })
+/// The tables for which the code names a connector, in lower case. They belong to no catalog of a
+/// lake. `code` has no comments.
+pub fn connector_tables(code: &str) -> HashSet<String> {
+    table_names(code, has_connector)
 }
 
-/// The names behind `INSERT INTO`, in lower case.
-fn insert_targets(code: &str) -> HashSet<String> {
+fn table_names(code: &str, is_wanted: fn(&TableDefinition<'_>) -> bool) -> HashSet<String> {
+    let sql = joined_sql(code);
+    let tables = definitions(&sql).into_iter().filter(is_wanted);
+    tables.map(|table| table.name.to_lowercase()).collect()
+}
+
+fn has_connector(table: &TableDefinition<'_>) -> bool {
+    let options = table.options();
+    options.is_some_and(|options| options.get("connector").is_some())
+}
+
+/// An `INSERT INTO`. The names are in lower case.
+struct Insert {
+    /// As it is written, such as `orders` or `lake.shop.orders`.
+    table: String,
+    /// `None` if neither this statement nor an earlier `USE` names one.
+    catalog: Option<String>,
+}
+
+fn inserts(code: &str) -> Vec<Insert> {
     let words = sql_words(code);
-    // A sentence of a page can have these two words, too.
-    if !words
-        .iter()
-        .any(|word| word == "select" || word == "values")
-    {
-        return HashSet::new();
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    // A sentence of a page can have the words `insert into`, too.
+    if !words.contains(&"select") && !words.contains(&"values") {
+        return Vec::new();
     }
 
-    let inserts = words.windows(3).enumerate().filter(|(index, three)| {
-        three[..2] == ["insert", "into"]
-            && words[..*index].last().is_none_or(|word| word != "explain")
-    });
-    inserts.map(|(_, three)| three[2].clone()).collect()
+    let mut current_catalog = None;
+    let mut inserts = Vec::new();
+    for (index, word) in words.iter().enumerate() {
+        let parts: Vec<&str> = word.split('.').collect();
+        match (&words[..index], &parts[..]) {
+            ([.., "use", "catalog"], [catalog]) | ([.., "use"], [catalog, _]) => {
+                current_catalog = Some(*catalog);
+            }
+            ([.., "explain", "insert", "into"], _) => {}
+            ([.., "insert", "into"], _) => {
+                let catalog = match parts[..] {
+                    [catalog, _, _] => Some(catalog),
+                    ["default_database", _] => Some("default_catalog"),
+                    _ => current_catalog,
+                };
+                inserts.push(Insert {
+                    table: (*word).to_owned(),
+                    catalog: catalog.map(str::to_owned),
+                });
+            }
+            _ => {}
+        }
+    }
+    inserts
 }
 
 /// `None` also if the program builds the path, or if a metastore can name other directories.

@@ -130,6 +130,8 @@ fn only_a_client_in_the_container_gets_its_options() {
         ),
         (&CLIENT.replace("boss", "worker"), ""),
         (&format!("# {CLIENT}"), ""),
+        (&format!("Do not run `{CLIENT}`."), ""),
+        (&format!("Don't forget to run `{CLIENT}`."), UNREACHED),
         (&format!("{CLIENT} $ARGUMENTS"), ""),
         (&format!("{CLIENT} gateway --endpoint gateway:8083"), ""),
         (

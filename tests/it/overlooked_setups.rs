@@ -417,3 +417,26 @@ services:
         .run();
     assert!(run.stdout.contains("compose.yaml:3:"), "{run:#?}");
 }
+
+#[test]
+fn a_missing_jar_in_the_long_form_is_shown_in_the_service_of_flink() {
+    const SERVICES: &str = "\
+services:
+  spark:
+    image: spark
+    volumes:
+      - {type: bind, source: ./driver.jar, target: /opt/spark/jars/driver.jar}
+  boss:
+    image: flink:1.20.1
+    command: jobmanager
+    volumes:
+      - type: bind
+        source: ./driver.jar
+        target: /opt/flink/lib/driver.jar
+";
+    let directory = repository(&[(".git/HEAD", ""), ("compose.yaml", SERVICES)]);
+    let run = fctl(["validate", "--select", "MA025", "compose.yaml"])
+        .dir(directory.path())
+        .run();
+    assert!(run.stdout.contains("compose.yaml:11:"), "{run:#?}");
+}

@@ -141,6 +141,44 @@ fn only_an_insert_for_flink_fills_the_current_catalog() {
 }
 
 #[test]
+fn an_insert_into_another_table_does_not_fill_a_catalog() {
+    const PRINTED: &str = "CREATE TEMPORARY TABLE orders (id INT) WITH ('connector' = 'print');";
+
+    let start = format!("CREATE CATALOG lake WITH ({PAIMON});\nUSE CATALOG lake;");
+    for (rest, other_file, expected) in [
+        ("INSERT INTO orders SELECT 1;", PRINTED, ""),
+        (
+            "INSERT INTO lake.shop.orders SELECT * FROM orders;",
+            PRINTED,
+            UNSHARED,
+        ),
+        ("INSERT INTO copies SELECT 1;", PRINTED, UNSHARED),
+        (
+            "CREATE TABLE orders (id INT);\nINSERT INTO orders SELECT 1;",
+            PRINTED,
+            UNSHARED,
+        ),
+        ("INSERT INTO hive.shop.orders SELECT 1;", "", ""),
+        ("INSERT INTO default_database.orders SELECT 1;", "", ""),
+        (
+            "USE CATALOG default_catalog;\nINSERT INTO orders SELECT 1;",
+            "",
+            "",
+        ),
+        ("USE hive.shop;\nINSERT INTO orders SELECT 1;", "", ""),
+        ("USE shop;\nINSERT INTO orders SELECT 1;", "", UNSHARED),
+        (
+            "USE hive.shop;\nINSERT INTO lake.shop.orders SELECT 1;",
+            "",
+            UNSHARED,
+        ),
+    ] {
+        let job = format!("{start}\n{rest}\n");
+        assert_storage("", &job, &[("tables.sql", other_file)], expected);
+    }
+}
+
+#[test]
 fn a_table_of_iceberg_counts_like_a_catalog() {
     let job = "CREATE TABLE copies (id INT) WITH ('connector' = 'iceberg', 'catalog-type' = 'hadoop', 'warehouse' = 'file:/data/Lake');";
     let filled = format!("{job}\nINSERT INTO copies VALUES (1);");

@@ -16,6 +16,7 @@ use crate::config::manifest::{
     ContainerFault, DerivedImage, FaultKind, JobFault, connector_for_flink_1, contains_any,
     file_name, is_directory_for_jars, is_host_directory,
 };
+use crate::config::source::line_spans;
 use crate::io::ConfigFile;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -173,26 +174,39 @@ fn volumes_in_lib(service: &DescribedContainer) -> impl Iterator<Item = &GivenFi
     volumes.filter(|volume| volume.target.starts_with("/opt/flink/lib/"))
 }
 
-/// The compose file can have `$PWD` for the first dot of the source.
+/// The place of a volume's source. Another service can mount the same file elsewhere.
 fn place_of_source(text: &str, volume: &GivenFile) -> Option<Span> {
-    let place_before = |ending: &str| {
-        [".", "${PWD}", "$PWD"].into_iter().find_map(|directory| {
-            let written = volume.source.replacen('.', directory, 1);
-            let start = start_outside_comments(text, &format!("{written}{ending}"))?;
-            Some(Span::new(start, start + written.len()))
-        })
-    };
+    // The compose file can have `$PWD` for the first dot of the source.
+    let mut places = Vec::new();
+    for directory in [".", "${PWD}", "$PWD"] {
+        let written = volume.source.replacen('.', directory, 1);
+        let starts = starts_outside_comments(text, &written);
+        places.extend(starts.map(|start| Span::new(start, start + written.len())));
+    }
 
-    // Another service can mount the same file elsewhere. The long form has the target in another line.
-    place_before(&format!(":{}", volume.target)).or_else(|| place_before(""))
+    let ending = format!(":{}", volume.target);
+    let in_short_form = places
+        .iter()
+        .find(|own| text[own.end..].starts_with(&ending));
+    let in_long_form = || {
+        let mut targets = starts_outside_comments(text, &volume.target);
+        let target = targets.find(|start| {
+            let before = text[..*start].trim_end_matches([' ', '"', '\'']);
+            before.ends_with("target:")
+        })?;
+        places.iter().min_by_key(|own| own.start.abs_diff(target))
+    };
+    in_short_form
+        .or_else(in_long_form)
+        .or(places.first())
+        .copied()
 }
 
-fn start_outside_comments(text: &str, word: &str) -> Option<usize> {
-    let mut line_start = 0;
-    text.split_inclusive('\n').find_map(|line| {
-        let start = line.split('#').next()?.find(word).map(|at| line_start + at);
-        line_start += line.len();
-        start
+/// The first place of a word in each line.
+fn starts_outside_comments(text: &str, word: &str) -> impl Iterator<Item = usize> {
+    line_spans(text).filter_map(move |line| {
+        let code = text[line.start..line.end].split('#').next()?;
+        code.find(word).map(|offset| line.start + offset)
     })
 }
 

@@ -341,6 +341,7 @@ fn exec_lines(compose_file: &Path, bounds: &Bounds) -> Vec<(PathBuf, String)> {
             // From here on, a script can print commands instead of running them.
             .take_while(|line| !line.contains("<<"))
             .filter(is_submission)
+            .filter(|line| !is_page(&path) || !advises_against(line))
             // A sentence of a page has its command between backticks.
             .map(|line| {
                 line.split('`')
@@ -356,6 +357,19 @@ fn exec_lines(compose_file: &Path, bounds: &Bounds) -> Vec<(PathBuf, String)> {
     let mut found = take_at_most(scripts, MOST_JOBS, project, "scripts that submit jobs");
     found.sort_by_key(|(path, _)| is_page(path));
     found
+}
+
+/// True for a sentence of a page such as "Do not run `docker exec ...`".
+fn advises_against(line: &str) -> bool {
+    const NEGATIONS: [&str; 3] = ["do not", "don't", "never"];
+
+    let before = line.split('`').next().unwrap_or(line).to_lowercase();
+    let before = before.replace('*', "");
+    let before = before.trim_end_matches([' ', ':']);
+    let before_verb = before
+        .strip_suffix(" run")
+        .or_else(|| before.strip_suffix(" use"));
+    before_verb.is_some_and(|text| NEGATIONS.iter().any(|word| text.ends_with(word)))
 }
 
 fn job_fault(

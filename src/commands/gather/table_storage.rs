@@ -10,7 +10,7 @@ use crate::config::manifest::{
     AWS_REGION_VARIABLES, DerivedImage, JobFault, StorageMistake, contains_any,
 };
 use crate::flink::job_source::without_comments;
-use crate::flink::table_storage::{Lake, lakes, may_fill_catalog, streamed_s3_table};
+use crate::flink::table_storage::{Lake, connector_tables, lakes, streamed_s3_table};
 use crate::io::Bounds;
 use std::path::{Path, PathBuf};
 
@@ -128,13 +128,24 @@ fn has_other_form(lake: &Lake, jobs: &[JobStorage]) -> bool {
 /// A catalog is often created in one file, and filled in another one. `files` are those of the
 /// repository, with their texts.
 fn is_filled(lake: &Lake, files: &[(PathBuf, String)], placement: &JobPlacement) -> bool {
-    let fills_catalog = |(_, text): &(PathBuf, String)| may_fill_catalog(&without_comments(text));
+    if lake.is_table {
+        return true;
+    }
+
+    let with_tables = files
+        .iter()
+        .filter(|(_, text)| text.contains("'connector'"));
+    let elsewhere = with_tables
+        .flat_map(|(_, text)| connector_tables(&without_comments(text)))
+        .collect();
+    let fills_catalog =
+        |(_, text): &(PathBuf, String)| lake.may_be_filled_by(&without_comments(text), &elsewhere);
     let mut users = files
         .iter()
         .filter(|(_, text)| lake.is_catalog_in(text))
         .peekable();
     let is_used = users.peek().is_some();
-    if lake.is_table || users.any(fills_catalog) {
+    if users.any(fills_catalog) {
         return true;
     }
 
