@@ -25,6 +25,8 @@ pub(crate) struct Hdfs {
     pub(crate) rpc: [u16; 2],
     /// HTTP ports of nn1 and nn2.
     pub(crate) http: [u16; 2],
+    /// RPC port of the JournalNode.
+    pub(crate) journal_rpc: u16,
     shell: Mutex<Shell>,
     namenodes: [Option<Process>; 2],
     others: Vec<Process>,
@@ -83,6 +85,7 @@ impl Hdfs {
         let mut hdfs = Self {
             rpc,
             http,
+            journal_rpc: journal[0],
             shell: Mutex::new(compiling.join().expect("the tools")),
             namenodes,
             others: vec![journalnode, datanode],

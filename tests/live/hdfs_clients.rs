@@ -43,7 +43,10 @@ impl<'a> Client<'a> {
     /// Runs `fctl recovery VERB` for the cluster `orders` below `storage_dir`, without ZooKeeper.
     pub(crate) fn recovery(&self, verb: &str, storage_dir: &str) -> Run {
         let flink_conf = conf(&self.dir, storage_dir);
-        as_owner(&args(verb, &flink_conf, self.hadoop_conf()))
+        let mut words = args(verb, &flink_conf, self.hadoop_conf());
+        // A hanging DataNode takes half of the time, and the machine can be busy.
+        words.extend(["--timeout", "20s"]);
+        as_owner(&words)
     }
 
     /// The files that `fctl recovery list` shows.

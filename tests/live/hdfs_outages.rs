@@ -3,6 +3,7 @@
 use crate::hdfs::Hdfs;
 use crate::hdfs_clients::{Client, create_job_result};
 use crate::storage_faults::signal;
+use std::time::Duration;
 
 const OBSERVER_READS: &str = "dfs.client.failover.proxy.provider.ns1 \
     org.apache.hadoop.hdfs.server.namenode.ha.ObserverReadProxyProvider";
@@ -23,6 +24,7 @@ fn one_server_lags_or_hangs() {
 
     check_lagging_observer(&hdfs, &storage_dir, &file);
     check_hanging_standby(&hdfs, &storage_dir, &file);
+    check_slow_active(&hdfs, &storage_dir, &file);
     check_hanging_datanodes(&mut hdfs, &storage_dir, &path);
 }
 
@@ -39,6 +41,25 @@ fn check_hanging_standby(hdfs: &Hdfs, storage_dir: &str, file: &str) {
     signal(hdfs.pid(0), "-STOP");
     let listed = Client::new(hdfs, "").listed_files(storage_dir);
     signal(hdfs.pid(0), "-CONT");
+
+    assert_eq!(listed, [file]);
+}
+
+/// The JournalNode plays a broken standby, whose error arrives before the answer of the active one.
+fn check_slow_active(hdfs: &Hdfs, storage_dir: &str, file: &str) {
+    let options = format!(
+        "dfs.ha.namenodes.ns1 nn2,nn1\ndfs.namenode.rpc-address.ns1.nn1 127.0.0.1:{}",
+        hdfs.journal_rpc
+    );
+
+    let active = hdfs.pid(1);
+    signal(active, "-STOP");
+    let resuming = std::thread::spawn(move || {
+        std::thread::sleep(Duration::from_secs(2));
+        signal(active, "-CONT");
+    });
+    let listed = Client::new(hdfs, &options).listed_files(storage_dir);
+    resuming.join().expect("the NameNode runs again");
 
     assert_eq!(listed, [file]);
 }

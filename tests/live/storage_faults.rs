@@ -192,11 +192,8 @@ fn namenodes_that_fail() {
     let mut hung = args("list", &conf, hadoop);
     hung.extend(["--timeout", "2s"]);
     let run = as_owner(&hung).exits(3);
-    assert!(
-        run.stderr.contains("no answer within 2 s"),
-        "{}",
-        run.stderr
-    );
+    let cause = format!("127.0.0.1:{}): no answer within 2 s", hdfs.rpc[1]);
+    assert!(run.stderr.contains(&cause), "{}", run.stderr);
     assert!(start.elapsed() < Duration::from_secs(8));
     signal(hdfs.pid(1), "-CONT");
     down(&mut hdfs, &conf, hadoop);

@@ -59,6 +59,12 @@ pub trait Storage: Send + Sync + std::fmt::Debug {
     fn unwritable<'a>(&'a self, _directory: &'a str) -> BoxFuture<'a, Option<Unwritable>> {
         Box::pin(std::future::ready(None))
     }
+
+    /// The servers, for the message that they do not answer: `ns1 (nn1:8020, nn2:8020)`. `None` if
+    /// the storage names them itself, or has none.
+    fn servers_text(&self) -> Option<&str> {
+        None
+    }
 }
 
 /// Waits for an answer, no longer than `deadline`.

@@ -2,7 +2,7 @@
 
 use super::api::{Storage, StorageFailure, StoredEntry};
 use super::hdfs_failure::{is_from_standby, storage_failure};
-use super::hdfs_options::{ClientOptions, client_authority, options_of_clients};
+use super::hdfs_options::{ClientOptions, client_authority, client_options, spare_options};
 use crate::cluster::storage::{FileSystem, Unwritable};
 use crate::config::hadoop_xml::HadoopConf;
 use crate::io::login::{self, LoginFailure, TicketSource};
@@ -20,9 +20,11 @@ const MAX_HEAD_START: Duration = Duration::from_millis(500);
 /// An HDFS, reached by one NameNode or by a nameservice.
 #[derive(Debug, Clone)]
 pub struct Hdfs {
-    /// One client for each NameNode, which it asks first. Never empty.
-    clients: Vec<Client>,
-    /// The client that got an answer first.
+    /// Asks the NameNodes in the order of the configuration.
+    first: Client,
+    /// One more client for each further NameNode, which it asks first.
+    spares: Vec<Client>,
+    /// The client that has reached the active NameNode.
     chosen: OnceLock<Client>,
     /// How long a client can take before the next one begins.
     head_start: Duration,
@@ -54,11 +56,12 @@ impl Hdfs {
             let built = with_tickets(builder, tickets.clone()).build();
             built.map_err(|error| storage_failure(&error, &namenodes).text())
         };
-        let options = options_of_clients(fs, conf, deadline);
-        let clients = options.into_iter().map(build).collect::<Result<_, _>>()?;
+        let options = client_options(fs, conf, deadline);
+        let spares = spare_options(&options, fs, conf).into_iter().map(build);
 
         Ok(Self {
-            clients,
+            first: build(options)?,
+            spares: spares.collect::<Result<_, _>>()?,
             chosen: OnceLock::new(),
             head_start: MAX_HEAD_START.min(deadline / 8),
             namenodes,
@@ -71,22 +74,31 @@ impl Hdfs {
     /// hdfs-native asks the next NameNode only if the one before has refused. So if the host of
     /// the first one is down or hangs, the time is over before it asks the active one.
     pub(crate) async fn client(&self) -> Result<&Client, HdfsError> {
-        if let [only] = &self.clients[..] {
-            return Ok(only);
+        if self.spares.is_empty() {
+            return Ok(&self.first);
         }
         if let Some(chosen) = self.chosen.get() {
             return Ok(chosen);
         }
 
-        // Each further client only begins if those before are slow.
-        let attempts = self.clients.iter().zip(0..).map(|(client, position)| {
+        // Each spare only begins if the clients before it are slow. Its errors do not count: a
+        // broken standby must not win against an active NameNode that is slow.
+        let spares = self.spares.iter().zip(1..).map(|(client, position)| {
             Box::pin(async move {
                 tokio::time::sleep(self.head_start * position).await;
-                check_reachable(client).await.map(|()| client)
+                match client.get_file_info("/").await {
+                    Ok(_) | Err(HdfsError::FileNotFound(_) | HdfsError::PermissionDenied(_)) => {
+                        Ok(client)
+                    }
+                    Err(error) => Err(error),
+                }
             })
         });
-        let (first_answer, ..) = futures::future::select_all(attempts).await;
-        first_answer.map(|client| self.chosen.get_or_init(|| client.clone()))
+        let client = tokio::select! {
+            reached = check_reachable(&self.first) => reached.map(|()| &self.first)?,
+            Ok((spare, _)) = futures::future::select_ok(spares) => spare,
+        };
+        Ok(self.chosen.get_or_init(|| client.clone()))
     }
 
     /// The kind of an error, and its text.
@@ -210,6 +222,10 @@ fn parse_block_size(text: &str) -> Option<u64> {
 }
 
 impl Storage for Hdfs {
+    fn servers_text(&self) -> Option<&str> {
+        Some(&self.namenodes)
+    }
+
     fn list<'a>(
         &'a self,
         directory: &'a str,

@@ -7,13 +7,14 @@ use std::time::Duration;
 
 pub(super) type ClientOptions = BTreeMap<String, String>;
 
-/// The beginnings of the options that hdfs-native gets as they are. Others would do harm:
+/// The beginnings of the options that hdfs-native gets as they are. Some are left out on purpose:
 ///
 /// - With the proxy provider for observers, it reads from a NameNode that can lag. Unlike Hadoop's
 ///   client, it does not first ask the active NameNode how new the answer must be.
 /// - With the umask of a site, Flink's user may be unable to read a file that fctl has written.
 /// - It refuses values that Hadoop accepts, such as a Java system property in `dfs.replication`.
-const UNCHANGED: [&str; 9] = [
+const UNCHANGED: [&str; 12] = [
+    "dfs.client.block.write.replace-datanode-on-failure.",
     "dfs.client.failover.resolve-needed.",
     "dfs.client.failover.resolver.useFQDN.",
     "dfs.client.use.datanode.hostname",
@@ -22,6 +23,8 @@ const UNCHANGED: [&str; 9] = [
     "dfs.user.home.dir.prefix",
     "fs.viewfs.mounttable.",
     "hadoop.security.token.service.use_ip",
+    "ipc.client.connect.timeout",
+    "ipc.client.rpc-timeout.ms",
     FALLBACK,
 ];
 
@@ -34,31 +37,39 @@ const RPC_PROTECTION: &str = "hadoop.rpc.protection";
 /// Hadoop recommends at most five NameNodes. Each client costs memory and can open connections.
 const MOST_CLIENTS: usize = 5;
 
-/// The options of one client for each NameNode. The clients only differ in which NameNode they ask
-/// first. There is at least one.
-pub(super) fn options_of_clients(
+/// The options of a client that asks the NameNodes in the order of the configuration.
+pub(super) fn client_options(
     fs: &FileSystem,
     conf: &HadoopConf,
     deadline: Duration,
-) -> Vec<ClientOptions> {
-    let namenode_count = conf.namenodes(&fs.authority).len();
-    let mut shared = cluster_options(conf);
-    shared.extend(kerberos_options(conf));
-    shared.extend(time_limits(namenode_count, deadline));
+) -> ClientOptions {
+    let mut options = cluster_options(conf);
+    options.extend(kerberos_options(conf));
+    options.extend(time_limits(conf.namenodes(&fs.authority).len(), deadline));
+    options
+}
 
+/// One copy of `options` for each further NameNode of a nameservice, with that NameNode in front.
+pub(super) fn spare_options(
+    options: &ClientOptions,
+    fs: &FileSystem,
+    conf: &HadoopConf,
+) -> Vec<ClientOptions> {
     let nameservice = conf.nameservice(&fs.authority);
-    let Some(name) = nameservice.filter(|_| fs.scheme == "hdfs" && namenode_count > 1) else {
-        return vec![shared];
+    let Some(name) = nameservice.filter(|_| fs.scheme == "hdfs") else {
+        return Vec::new();
     };
-    let option = format!("{NAMENODE_IDS}{name}");
-    let mut ids = conf.list(&option);
-    let mut all = Vec::new();
-    for _ in 0..namenode_count.min(MOST_CLIENTS) {
-        shared.insert(option.clone(), ids.join(","));
-        all.push(shared.clone());
-        ids.rotate_left(1);
-    }
-    all
+    let ids_option = format!("{NAMENODE_IDS}{name}");
+    let ids = conf.list(&ids_option);
+
+    let beginning_at = |position: usize| {
+        let mut order = ids.clone();
+        order.rotate_left(position);
+        let mut spare = options.clone();
+        spare.insert(ids_option.clone(), order.join(","));
+        spare
+    };
+    (1..ids.len().min(MOST_CLIENTS)).map(beginning_at).collect()
 }
 
 /// hdfs-native takes a name with a port for a host, and a name without one for a nameservice.

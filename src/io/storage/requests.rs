@@ -27,10 +27,14 @@ pub(super) async fn check_exists(
     root: Location,
     deadline: Duration,
 ) -> Result<(), String> {
-    match with_deadline(deadline, storage.stat(&root.path.text())).await {
-        Ok(_) => Ok(()),
-        Err(StorageFailure::Missing) => Err(format!("{root} does not exist")),
-        Err(failure) => Err(failure.text()),
+    let path = root.path.text();
+    let answer = with_deadline(deadline, async { Ok(storage.stat(&path).await) }).await;
+
+    match (answer, storage.servers_text()) {
+        (Ok(Ok(_)), _) => Ok(()),
+        (Ok(Err(StorageFailure::Missing)), _) => Err(format!("{root} does not exist")),
+        (Err(timeout), Some(servers)) => Err(format!("{servers}: {}", timeout.text())),
+        (Ok(Err(failure)) | Err(failure), _) => Err(failure.text()),
     }
 }
 
