@@ -143,6 +143,9 @@ fn no_command_shows_a_login_without_a_name() {
         "wren.init: docker  login -u bob -p h7Kq2",
         "wren.url: jdbc:sqlserver://db;user=bob;password=a h7Kq2",
         r#"wren.url: "Server=db;Password=a h7Kq2""#,
+        "wren.url: Server=db; Pwd=a h7Kq2;",
+        "wren.url: jdbc:mysql://db/shop?user=bob&password=a h7Kq2",
+        r#"wren.init: "[\"docker\",\"login\",\"-p\",\"h7Kq2\"]""#,
         "wren.init: sqlplus -S bob/h7Kq2@db",
         "blob.server.port: sqlplus bob/h7Kq2@db",
         "wren.url: jdbc:sqlserver://db;password={a h7Kq2};encrypt=true",
@@ -171,6 +174,20 @@ fn no_command_shows_a_login_without_a_name() {
             assert!(output.contains("quorum"), "{command}: {output}");
             assert!(!output.contains("h7Kq2"), "{command}: {output}");
         }
+    }
+}
+
+#[test]
+fn a_word_behind_a_semicolon_is_no_password() {
+    for line in [
+        "yarn.ship-files: /opt/oracle/sqlplus;/opt/visible",
+        "wren.init: docker login; visible",
+        "wren.init: cd /opt;PASSWORD=a ./visible",
+    ] {
+        let directory = repository(&[("flink-conf.yaml", line)]);
+        let show = fctl(["config", "show", "flink-conf.yaml"]);
+        let run = show.dir(directory.path()).run();
+        assert!(run.stdout.contains("visible"), "{run:#?}");
     }
 }
 

@@ -58,7 +58,7 @@ pub(super) fn secrets(text: &[u8]) -> Vec<Span> {
         {
             let mut end = value.end(text, &mut unclosed);
             // People do not write such long lines. A search for each of their secrets would be slow.
-            let line_start = run_back(text, value.start, |b| b != b'\n');
+            let line_start = memchr::memrchr(b'\n', &text[..value.start]).map_or(0, |at| at + 1);
             if end - line_start > MAX_LINE {
                 end = end_of_line(text, end);
             }
@@ -333,25 +333,22 @@ impl SecretValue<'_> {
     }
 
     /// The sign that ends the value in a connection string, where a value can have blanks:
-    /// `password=a b;user=c`, `?password=a b&user=c` or `;password={a b}`. For `;password=a b`, it
-    /// is the end of the line.
+    /// `password=a b;user=c`, `?password=a b&user=c` or `;password={a b}`.
     fn end_of_property(&self, text: &[u8]) -> Option<usize> {
         let rest = &text[self.start..text.len().min(self.start + MAX_PROPERTIES)];
         let rest = &rest[..end_of_line(rest, 0)];
 
         // `{{` and `{%` begin a placeholder.
         let is_in_braces = matches!(rest, [b'{', second, ..] if !b"{%".contains(second));
-        let follows_property = text[..self.name_start].ends_with(b";");
-        if is_in_braces && follows_property {
+        if is_in_braces && text[..self.name_start].ends_with(b";") {
             return Some(self.start + memchr::memchr(b'}', rest)?);
         }
 
-        let sign = rest.iter().position(|b| b";&=\"'`".contains(b));
-        let (value, after) = rest.split_at(sign.unwrap_or(rest.len()));
-        let is_last = follows_property && !self.name.starts_with('-') && after.len() <= 1;
+        let length = rest.iter().position(|b| b";&=\"'`".contains(b))?;
+        let (value, after) = rest.split_at(length);
         let has_other_option = value.windows(2).any(|pair| pair == b" -" || pair == b": ");
         let is_one_value = !has_other_option && !value.starts_with(HIDDEN.as_bytes());
-        (is_one_value && (is_last || begins_property(after))).then_some(self.start + value.len())
+        (is_one_value && begins_property(after)).then_some(self.start + length)
     }
 
     /// The end of a value after `name: `: the end of the line, or inside of `{a: b, c: d}` the next

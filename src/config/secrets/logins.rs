@@ -101,6 +101,8 @@ pub(super) fn find_logins(text: &str) -> Vec<Span> {
     for line in line_spans(text) {
         let whole = &text[line.start..line.end];
         places.extend(login_arguments(whole).map(|start| Span::new(line.start + start, line.end)));
+        let in_text = |own: Span| Span::new(line.start + own.start, line.start + own.end);
+        places.extend(last_password(whole).map(in_text));
 
         // Most lines have neither a login nor a flag, and need not be split into words.
         let begins_flag = |(at, _): (usize, _)| !whole[..at].ends_with(char::is_alphanumeric);
@@ -111,7 +113,7 @@ pub(super) fn find_logins(text: &str) -> Vec<Span> {
         let in_line = logins_in_list(whole)
             .chain(client_passwords(whole))
             .chain(named_flag_values(whole));
-        places.extend(in_line.map(|own| Span::new(line.start + own.start, line.start + own.end)));
+        places.extend(in_line.map(in_text));
     }
     places
 }
@@ -132,13 +134,36 @@ fn login_arguments(line: &str) -> Option<usize> {
 /// The rest of a text that begins with the words of a command. They can also be the items of a
 /// list, as in `"docker", "login", ` and in Flink's `docker;login;`.
 fn behind_words<'a>(text: &'a str, command: &str) -> Option<&'a str> {
-    const SEPARATORS: [char; 6] = [' ', '\t', ',', ';', '"', '\''];
+    let with_separators = |separators: &[char]| {
+        command.split(' ').try_fold(text, |rest, word| {
+            let behind = rest.strip_prefix(word)?;
+            let next = behind.trim_start_matches(separators);
+            (next.len() < behind.len() && !next.is_empty()).then_some(next)
+        })
+    };
 
-    command.split(' ').try_fold(text, |rest, word| {
-        let behind = rest.strip_prefix(word)?;
-        let next = behind.trim_start_matches(SEPARATORS);
-        (next.len() < behind.len() && !next.is_empty()).then_some(next)
-    })
+    // A semicolon behind a single word more often ends a path or a command.
+    with_separators(&[' ', '\t', ',', '"', '\'', '\\'])
+        .or_else(|| with_separators(&[';']).filter(|_| command.contains(' ')))
+}
+
+/// The place of `a b` in `host=db;password=a b` and in `?user=bob&password=a b`. Only the end of
+/// the line shows where the last value of a connection string ends.
+fn last_password(line: &str) -> Option<Span> {
+    let (before, value) = line.rsplit_once('=')?;
+    let (properties, name) = before.rsplit_once([';', '&', '?'])?;
+
+    let is_password = ["password", "pwd"]
+        .iter()
+        .any(|own| name.trim().eq_ignore_ascii_case(own));
+    let is_connection_string = properties.contains('=') || properties.contains("://");
+    let length = value
+        .find(['"', '\'', '`', ';', '&'])
+        .unwrap_or(value.len());
+    let start = before.len() + 1;
+    let password = value[..length].trim_end();
+    (is_password && is_connection_string && password.contains(' '))
+        .then(|| Span::new(start, start + password.len()))
 }
 
 /// The parts of a line between these signs, each with its offset.
