@@ -8,6 +8,8 @@ use super::table_definitions::{
 use crate::config::manifest::contains_any;
 use std::collections::HashSet;
 
+const DEFAULT_CATALOG: &str = "default_catalog";
+
 /// A catalog of Iceberg or Paimon, or a table of Iceberg that has the options of its catalog.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Lake {
@@ -43,16 +45,18 @@ impl Lake {
     }
 
     /// True if the code inserts into a table that can be one of this catalog. `code` has no
-    /// comments, and `connector_tables` are those of the whole project.
-    pub fn may_be_filled_by(&self, code: &str, connector_tables: &HashSet<String>) -> bool {
+    /// comments. `foreign_tables` are the [`connector_tables`] of other files.
+    pub fn may_be_filled_by(&self, code: &str, foreign_tables: &HashSet<String>) -> bool {
         let name = self.name.to_lowercase();
         let inserts = inserts(code).into_iter();
         let mut in_catalog = inserts.filter(|own| own.catalog.as_ref().is_none_or(|c| *c == name));
 
         // The code's own definition wins over one with the same name in another file.
-        let own_tables = table_names(code, |table| !has_connector(table));
-        in_catalog
-            .any(|own| own_tables.contains(&own.table) || !connector_tables.contains(&own.table))
+        let (plain, with_connector) = (plain_tables(code), connector_tables(code));
+        in_catalog.any(|Insert { table, .. }| {
+            plain.contains(&table)
+                || !with_connector.contains(&table) && !foreign_tables.contains(&table)
+        })
     }
 
     /// `the catalog lake`
@@ -105,6 +109,11 @@ pub fn connector_tables(code: &str) -> HashSet<String> {
     table_names(code, has_connector)
 }
 
+/// The other tables that the code defines.
+pub fn plain_tables(code: &str) -> HashSet<String> {
+    table_names(code, |table| !has_connector(table))
+}
+
 fn table_names(code: &str, is_wanted: fn(&TableDefinition<'_>) -> bool) -> HashSet<String> {
     let sql = joined_sql(code);
     let tables = definitions(&sql).into_iter().filter(is_wanted);
@@ -120,7 +129,7 @@ fn has_connector(table: &TableDefinition<'_>) -> bool {
 struct Insert {
     /// As it is written, such as `orders` or `lake.shop.orders`.
     table: String,
-    /// `None` if neither this statement nor an earlier `USE` names one.
+    /// `None` if the code does not show it.
     catalog: Option<String>,
 }
 
@@ -132,19 +141,29 @@ fn inserts(code: &str) -> Vec<Insert> {
         return Vec::new();
     }
 
+    let windows = words
+        .windows(3)
+        .filter(|three| three[..2] == ["create", "catalog"]);
+    let known: HashSet<&str> = windows
+        .map(|three| three[2])
+        .chain([DEFAULT_CATALOG])
+        .collect();
+
     let mut current_catalog = None;
     let mut inserts = Vec::new();
     for (index, word) in words.iter().enumerate() {
         let parts: Vec<&str> = word.split('.').collect();
         match (&words[..index], &parts[..]) {
-            ([.., "use", "catalog"], [catalog]) | ([.., "use"], [catalog, _]) => {
-                current_catalog = Some(*catalog);
-            }
+            ([.., "use", "catalog"], [catalog]) => current_catalog = Some(*catalog),
+            // A page can also say "use compose.yaml".
+            ([.., "use"], [catalog, _]) => current_catalog = known.get(catalog).copied(),
+            // The argument of this method can be a variable.
+            (_, [.., "use_catalog" | "usecatalog"]) => current_catalog = None,
             ([.., "explain", "insert", "into"], _) => {}
             ([.., "insert", "into"], _) => {
                 let catalog = match parts[..] {
                     [catalog, _, _] => Some(catalog),
-                    ["default_database", _] => Some("default_catalog"),
+                    ["default_database", _] => Some(DEFAULT_CATALOG),
                     _ => current_catalog,
                 };
                 inserts.push(Insert {

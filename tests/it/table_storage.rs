@@ -165,10 +165,24 @@ fn an_insert_into_another_table_does_not_fill_a_catalog() {
             "",
             "",
         ),
-        ("USE hive.shop;\nINSERT INTO orders SELECT 1;", "", ""),
+        (
+            "CREATE CATALOG hive;\nUSE hive.shop;\nINSERT INTO orders SELECT 1;",
+            "",
+            "",
+        ),
+        (
+            "Now use compose.yaml\nINSERT INTO orders SELECT 1;",
+            "",
+            UNSHARED,
+        ),
+        (
+            "USE CATALOG hive;\nt.use_catalog(name)\nINSERT INTO orders SELECT 1;",
+            "",
+            UNSHARED,
+        ),
         ("USE shop;\nINSERT INTO orders SELECT 1;", "", UNSHARED),
         (
-            "USE hive.shop;\nINSERT INTO lake.shop.orders SELECT 1;",
+            "USE CATALOG hive;\nINSERT INTO lake.shop.orders SELECT 1;",
             "",
             UNSHARED,
         ),
@@ -176,6 +190,13 @@ fn an_insert_into_another_table_does_not_fill_a_catalog() {
         let job = format!("{start}\n{rest}\n");
         assert_storage("", &job, &[("tables.sql", other_file)], expected);
     }
+
+    let job = format!("{start}\nCREATE TABLE orders (id INT);");
+    let fill = (
+        "fill.sql",
+        "USE CATALOG lake;\nINSERT INTO orders SELECT 1;",
+    );
+    assert_storage("", &job, &[("tables.sql", PRINTED), fill], UNSHARED);
 }
 
 #[test]

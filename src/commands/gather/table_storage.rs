@@ -10,8 +10,9 @@ use crate::config::manifest::{
     AWS_REGION_VARIABLES, DerivedImage, JobFault, StorageMistake, contains_any,
 };
 use crate::flink::job_source::without_comments;
-use crate::flink::table_storage::{Lake, connector_tables, lakes, streamed_s3_table};
+use crate::flink::table_storage::{Lake, connector_tables, lakes, plain_tables, streamed_s3_table};
 use crate::io::Bounds;
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 /// For each mistake, the text of the repository is searched again.
@@ -132,22 +133,30 @@ fn is_filled(lake: &Lake, files: &[(PathBuf, String)], placement: &JobPlacement)
         return true;
     }
 
-    let with_tables = files
-        .iter()
-        .filter(|(_, text)| text.contains("'connector'"));
-    let elsewhere = with_tables
-        .flat_map(|(_, text)| connector_tables(&without_comments(text)))
-        .collect();
-    let fills_catalog =
-        |(_, text): &(PathBuf, String)| lake.may_be_filled_by(&without_comments(text), &elsewhere);
-    let mut users = files
+    let users: Vec<_> = files
         .iter()
         .filter(|(_, text)| lake.is_catalog_in(text))
-        .peekable();
-    let is_used = users.peek().is_some();
-    if users.any(fills_catalog) {
-        return true;
+        .collect();
+    if users.is_empty() {
+        return false;
     }
+
+    // A table of the catalog can have the name of a source.
+    let with_connector = files
+        .iter()
+        .filter(|(_, text)| text.contains("'connector'"));
+    let mut foreign_tables: HashSet<String> = with_connector
+        .flat_map(|(_, text)| connector_tables(&without_comments(text)))
+        .collect();
+    for name in users
+        .iter()
+        .flat_map(|(_, text)| plain_tables(&without_comments(text)))
+    {
+        foreign_tables.remove(&name);
+    }
+    let fills_catalog = |(_, text): &(PathBuf, String)| {
+        lake.may_be_filled_by(&without_comments(text), &foreign_tables)
+    };
 
     // After `USE CATALOG` in the client's first file, other files need not name the catalog. The
     // containers often also get the SQL that fills a database with `VALUES`.
@@ -158,7 +167,10 @@ fn is_filled(lake: &Lake, files: &[(PathBuf, String)], placement: &JobPlacement)
         placement.is_submitted(path)
             || contains_any(text, &["SELECT", "select"]) && placement.is_only_for_containers(path)
     };
-    is_used && files.iter().filter(is_for_client).any(fills_catalog)
+    users
+        .into_iter()
+        .chain(files.iter().filter(is_for_client))
+        .any(fills_catalog)
 }
 
 /// True if the image or the command can make a directory a link to a volume.
