@@ -36,6 +36,9 @@ const MIN_WRAPPED_LENGTH: usize = 60;
 /// More lines than this are no value that somebody has wrapped.
 const MAX_LINES: usize = 100;
 
+/// The most bytes between two lines of a value. A search in a longer gap for each line would be slow.
+const MAX_GAP: usize = 1000;
+
 /// The values that continue on lines without an option of their own.
 pub(super) fn find_wrapped_values<'a>(subject: &Subject<'a>) -> Vec<WrappedValue<'a>> {
     let config = subject.config;
@@ -101,8 +104,9 @@ fn count_lines_below(subject: &Subject<'_>, entry: &Entry, lines: &[Span]) -> us
     let mut end = entry.value_span.end;
     let is_next = |line: &&Span| {
         let between = &text[end..line.start];
-        let line_breaks = between.matches('\n').count();
-        let is_below = line_breaks <= 1 && between.trim().is_empty();
+        let is_below = between.len() <= MAX_GAP
+            && between.trim().is_empty()
+            && between.matches('\n').count() <= 1;
         end = line.end;
         let written = &text[line.start..line.end];
         is_below && !is_option(subject, written) && !is_statement(written)

@@ -117,6 +117,17 @@ fn one_list_repeats_a_long_text() {
 }
 
 #[test]
+fn many_lines_without_an_option_follow_a_value() {
+    let text = format!(
+        "rest.port: 8081\n{}",
+        "some words of a page\n".repeat(45_000)
+    );
+    let (_dir, path) = temporary("flink-conf.yaml", text.as_bytes());
+    let run = fctl(["validate", &path]).run().exits(1);
+    assert!(run.stdout.contains("CF001"), "{run:#?}");
+}
+
+#[test]
 fn aliases_without_end() {
     use std::fmt::Write as _;
     for leaf in ["{x: 1}", "{}"] {
