@@ -80,8 +80,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         return;
     }
 
-    let is_list = text.starts_with('[') && text.ends_with(']') && text.contains(',');
-    if is_legacy && is_list {
+    if is_legacy && let Some(effect) = effect_of_brackets(text) {
         let Span { start, end } = entry.value_span;
         let brackets = [
             Span::new(start, start + 1),
@@ -92,7 +91,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .value(
                 Severity::Error,
                 entry,
-                "the brackets are part of the quorum string: the ZooKeeper client throws an exception",
+                format!(
+                    "the brackets are part of the quorum string: the ZooKeeper client {effect}"
+                ),
             )
             .help("remove the brackets")
             .fix(
@@ -110,6 +111,16 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     // The positions of the problems are only right if the file contains the value unchanged.
     let is_literal = written == text || is_legacy;
     report_problems(subject, entry, text, is_literal, findings);
+}
+
+/// What the client does with `[zk1:2181,zk2:2181]` or `[zk1:2181]`. `None` for other texts, such as
+/// the IPv6 address `[::1]`.
+fn effect_of_brackets(text: &str) -> Option<&'static str> {
+    let inside = text.strip_prefix('[')?.strip_suffix(']')?;
+    if inside.contains(',') {
+        return Some("throws an exception");
+    }
+    (inside.matches(':').count() == 1).then_some("reaches no server")
 }
 
 fn report_problems(

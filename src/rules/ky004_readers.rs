@@ -5,6 +5,7 @@ use super::ky004_limits::reader_of_ports;
 use super::ky004_start_texts::StartText;
 use super::ky004_state_backend::is_read_for_each_job;
 use super::ky004_texts::{CLASS_PATHS, is_text_of_jobs};
+use crate::config::Entry;
 use crate::config::manifest::{Object, Role};
 use crate::flink::catalogue::Spec;
 use crate::flink::memory::{MemoryError, job_manager, task_manager};
@@ -14,7 +15,7 @@ use crate::flink::target::Completeness;
 
 /// Beginnings of options, each with an option that can turn them off. For example, Flink reads no
 /// `cleanup-strategy.exponential-delay.attempts` if `cleanup-strategy.type` is `none`.
-const SWITCHES: [(&str, &str); 6] = [
+const SWITCHES: [(&str, &str); 7] = [
     ("cleanup-strategy.exponential-delay.", "cleanup-strategy"),
     (
         "cleanup-strategy.exponential-delay.",
@@ -24,10 +25,26 @@ const SWITCHES: [(&str, &str); 6] = [
         "completed-application-store.cache-size",
         "completed-application-store.type",
     ),
+    (
+        "execution.buffer-timeout.interval",
+        "execution.buffer-timeout.enabled",
+    ),
     ("jobstore.cache-size", "jobstore.type"),
     ("security.delegation.tokens.renewal.", DELEGATION_TOKENS),
     ("security.kerberos.tokens.renewal.", DELEGATION_TOKENS),
 ];
+
+/// Options that a process only reads if a switch is on: the key, the switch, and what does not start.
+#[rustfmt::skip]
+const BEHIND_SWITCHES: [(&str, &str, Starter); 5] = [
+    ("metrics.system-resource-probing-interval", "metrics.system-resource", Starter::Both),
+    ("queryable-state.proxy.network-threads", QUERYABLE_STATE, Starter::TaskManager),
+    ("queryable-state.proxy.query-threads", QUERYABLE_STATE, Starter::TaskManager),
+    ("queryable-state.server.network-threads", QUERYABLE_STATE, Starter::TaskManager),
+    ("queryable-state.server.query-threads", QUERYABLE_STATE, Starter::TaskManager),
+];
+
+const QUERYABLE_STATE: &str = "queryable-state.enable";
 
 /// Beginnings of options that the JobManager of an application does not read.
 const ONLY_FOR_SESSIONS: [&str; 3] = ["completed-application-store.", "jobstore.", STANDALONE];
@@ -75,8 +92,11 @@ fn reader_at_start(opt: &Spec, mistake: Mistake, subject: &Subject<'_>) -> Optio
         return (job_manager_role(subject) == Some(Role::Application))
             .then_some(Starter::JobManager);
     }
-    if !is_read_by_this_cluster(opt.key, subject) {
+    if !is_read_by_this_cluster(opt.key, subject) || has_current_name(opt, subject) {
         return None;
+    }
+    if let Some(starter) = reader_behind_switch(opt.key, subject) {
+        return (mistake == Mistake::WrongType).then_some(starter);
     }
 
     // Flink reads the fraction only if no size is set.
@@ -97,12 +117,37 @@ fn reader_at_start(opt: &Spec, mistake: Mistake, subject: &Subject<'_>) -> Optio
     starter.or_else(|| Some(StartText::of(opt)?.starter))
 }
 
+/// True for an old name if the current one is set, too. The tables only list the old name because the
+/// current option falls back to it.
+fn has_current_name(opt: &Spec, subject: &Subject<'_>) -> bool {
+    let mut options = subject.set_options.iter().map(|option| &option.spec);
+    options.any(|current| {
+        let mut old_names = current.fallbacks().filter(|own| own.deprecated);
+        old_names.any(|old| old.key == opt.key) && subject.config.get(current.key).is_some()
+    })
+}
+
+/// What reads an option because its switch is on.
+fn reader_behind_switch(key: &str, subject: &Subject<'_>) -> Option<Starter> {
+    let mut rows = BEHIND_SWITCHES.into_iter();
+    let (_, switch, starter) = rows.find(|(own, ..)| *own == key)?;
+    subject
+        .found(switch)
+        .is_some_and(is_true)
+        .then_some(starter)
+}
+
+fn is_true(entry: &Entry) -> bool {
+    entry.text().trim().eq_ignore_ascii_case("true")
+}
+
 /// The tables of wrong values are from a standalone session cluster with default options. Other
 /// clusters do not read all of its options.
 fn is_read_by_this_cluster(key: &str, subject: &Subject<'_>) -> bool {
+    let may_be_off = |switch| subject.found(switch).is_some_and(|entry| !is_true(entry));
     let is_switched = SWITCHES
         .iter()
-        .any(|(beginning, switch)| key.starts_with(beginning) && subject.found(switch).is_some());
+        .any(|(beginning, switch)| key.starts_with(beginning) && may_be_off(switch));
 
     let is_for_session = ONLY_FOR_SESSIONS
         .iter()

@@ -45,6 +45,19 @@ fn options_that_only_a_real_process_reads_stop_it() {
             "cleanup-strategy.exponential-delay.attempts: all\ncleanup-strategy.type: none",
             WARNING,
         ),
+        (
+            "metrics.system-resource-probing-interval: -1\nmetrics.system-resource: true",
+            BOTH,
+        ),
+        ("metrics.system-resource-probing-interval: -1", WARNING),
+        (
+            "queryable-state.proxy.query-threads: all\nqueryable-state.enable: true",
+            "the TaskManager does not start",
+        ),
+        (
+            "taskmanager.network.memory.fraction: 40%\ntaskmanager.memory.network.fraction: 0.1",
+            WARNING,
+        ),
         // The JobManager of an application does not read it.
         ("jobstore.expiration-time: 1h", WARNING),
     ] {

@@ -274,7 +274,8 @@ public final class Starts {
             for (Object server : (List<?>) parsed.getClass().getMethod("getServerAddresses").invoke(parsed)) {
                 String host = ((InetSocketAddress) server).getHostString();
                 // No DNS server has such a name. Flink may start all the same, with the other servers.
-                if (!host.matches("[._:%-]*[A-Za-z0-9][A-Za-z0-9._:%-]*|\\[[0-9a-fA-F:.%]+\\]")) {
+                boolean hasPort = host.matches("[^:]*:[^:]*");
+                if (hasPort || !host.matches("[._:%-]*[A-Za-z0-9][A-Za-z0-9._:%-]*|\\[[0-9a-fA-F:.%]+\\]")) {
                     throw new InvocationTargetException(new UnknownHostException(host));
                 }
             }

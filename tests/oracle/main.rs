@@ -37,6 +37,7 @@ mod memory;
 mod mended;
 mod migrate;
 mod mistake_kinds;
+mod mistake_pairs;
 mod mistakes;
 mod needed_jars;
 mod nested_keys;

@@ -11,6 +11,7 @@ use crate::start_table::{self, OF_PROCESSES};
 use crate::{ask, files_below, fixtures, setting, shipped};
 use fctl::config::decode::decode;
 use fctl::config::{self, Reader};
+use fctl::flink::catalogue::find_option;
 use fctl::flink::version::Version;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -21,7 +22,7 @@ use std::process::Command;
 const RELEASES: &str = "1.12.5 1.17.2 1.20.5 2.3.0";
 
 /// Errors that are not about a start, or about something that `Starts.java` does not ask.
-const OTHER_ERRORS: [&str; 21] = [
+const OTHER_ERRORS: [&str; 23] = [
     // Only clients read it.
     "for `execution.target`",
     // The processes start without an option, for example without high availability.
@@ -46,6 +47,9 @@ const OTHER_ERRORS: [&str; 21] = [
     "SE007",
     // The file system refuses the path, or it is another directory than people think. Here is no file system.
     "HA008",
+    "has two slashes after `file:`",
+    // A process cannot create its login file there, which `tmp_directories.rs` shows.
+    "for a directory: neither JobManager nor TaskManager starts",
     // The Kubernetes API server refuses the name.
     "HA022",
     // The election on Kubernetes fails after the start.
@@ -108,7 +112,12 @@ fn with_mistakes(sources: &[Source], seed: u64, version: Version) -> Options {
 }
 
 /// Asks Flink and fctl about each directory. Returns the number of configurations with which everything starts.
-fn compare(release: &str, minor: &str, dirs: &[PathBuf], contradictions: &mut String) -> usize {
+pub(crate) fn compare(
+    release: &str,
+    minor: &str,
+    dirs: &[PathBuf],
+    contradictions: &mut String,
+) -> usize {
     let lines: Vec<String> = dirs.iter().map(|dir| dir.display().to_string()).collect();
     let answers = ask::lines("Starts", release, &lines);
     let errors = errors(minor, dirs);
@@ -117,7 +126,7 @@ fn compare(release: &str, minor: &str, dirs: &[PathBuf], contradictions: &mut St
     let version = Version::parse(minor).expect("a release");
     let rows = start_table::rows_of(OF_PROCESSES, version).into_iter();
     let keys = rows
-        .map(|row| row.key)
+        .flat_map(|row| with_old_names(row.key, version))
         .chain(REFUSED_TEXTS.map(|(_, _, key, _)| key.to_owned()));
     let mut others: Vec<String> = keys.map(|key| format!("for `{key}`")).collect();
     others.extend(OTHER_ERRORS.map(str::to_owned));
@@ -149,6 +158,16 @@ fn compare(release: &str, minor: &str, dirs: &[PathBuf], contradictions: &mut St
         starts += usize::from(answer.is_empty());
     }
     starts
+}
+
+fn with_old_names(key: String, version: Version) -> Vec<String> {
+    let fallbacks = find_option(&key, version)
+        .into_iter()
+        .flat_map(|spec| spec.fallbacks());
+    let old_names = fallbacks
+        .filter(|own| own.deprecated)
+        .map(|own| own.key.to_owned());
+    old_names.chain([key]).collect()
 }
 
 /// The errors of fctl for each directory: the rule and its message.
@@ -217,7 +236,7 @@ fn sources() -> Vec<Source> {
         // A template is not what Flink reads.
         .filter(|source| {
             let mut values = source.options.iter().map(|(_, value)| value);
-            !values.any(|value| value.contains(['{', '%', '$']))
+            !values.any(|value| value.contains(['{', '%', '$']) || value.starts_with('@'))
         })
         .collect();
     assert!(!sources.is_empty(), "no configuration to change");
@@ -241,7 +260,7 @@ fn reader(name: &str) -> Option<Reader> {
 }
 
 /// Writes the file that the version reads into a new directory.
-fn write(dir: &Path, options: &[(String, String)], version: Version) -> PathBuf {
+pub(crate) fn write(dir: &Path, options: &[(String, String)], version: Version) -> PathBuf {
     std::fs::create_dir(dir).expect("a directory");
     let is_yaml = version >= Version::V2_0;
     let text = if is_yaml {

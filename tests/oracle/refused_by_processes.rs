@@ -80,6 +80,54 @@ fn a_process_stops_at_a_text_that_fctl_refuses() {
 }
 
 #[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn a_wrong_value_also_stops_a_process_under_an_old_name() {
+    const POOL_SIZE: WrongOption = ("akka.client-socket-worker-pool.pool-size-min", "10 s");
+    const TMP_DIRECTORY: WrongOption = ("taskmanager.tmp.dirs", "file://tmp");
+
+    for (release, option, cause) in [
+        ("1.12.5", TMP_DIRECTORY, "NullPointerException"),
+        ("1.18.1", POOL_SIZE, "Could not parse value '10 s'"),
+        ("2.3.0", TMP_DIRECTORY, "NullPointerException"),
+        ("2.3.0", POOL_SIZE, "Could not parse value '10 s'"),
+    ] {
+        for process in PROCESSES {
+            let outcome = Launcher::new(release, process).start(&[option], LONGEST_START);
+            let log = outcome.expect_err(option.0);
+            assert!(log.contains(cause), "{process} of Flink {release}: {log}");
+        }
+    }
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn a_switch_makes_a_process_read_a_wrong_value() {
+    const METRICS: [WrongOption; 2] = [
+        ("metrics.system-resource", "true"),
+        ("metrics.system-resource-probing-interval", "a b"),
+    ];
+    const QUERIES: [WrongOption; 2] = [
+        ("queryable-state.enable", "true"),
+        ("queryable-state.proxy.query-threads", "a b"),
+    ];
+
+    for release in ["1.12.5", "2.3.0"] {
+        for (process, options) in [
+            ("JobManager", METRICS),
+            ("TaskManager", METRICS),
+            ("TaskManager", QUERIES),
+        ] {
+            let outcome = Launcher::new(release, process).start(&options, LONGEST_START);
+            let log = outcome.expect_err(options[1].0);
+            assert!(
+                log.contains("Could not parse value 'a b'"),
+                "{process} of Flink {release}: {log}"
+            );
+        }
+    }
+}
+
+#[test]
 #[ignore = "takes 40 minutes: tests/run starts"]
 fn every_listed_value_stops_a_real_process() {
     for (release, minor) in crate::releases_or(crate::ALL) {
