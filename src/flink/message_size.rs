@@ -2,22 +2,28 @@
 //! `pekko.framesize` from 1.18 on.
 //!
 //! Akka or Pekko parses this size, not Flink. The units differ from those of Flink's other sizes:
-//! `100m` and `100MB` are valid, `100mb` is not. `tests/oracle/Starts.java` asks both.
+//! `100m` and `100MB` are valid, `100mb` is not. `tests/oracle/Starts.java` asks both, and
+//! `tests/oracle/refused_by_processes.rs` gives the limits to real processes.
 
 use crate::config::java;
 
 /// Both names of the option.
 pub const KEYS: [&str; 2] = ["pekko.framesize", "akka.framesize"];
 
-/// The units of `com.typesafe.config.impl.SimpleConfig.MemoryUnit` up to terabytes.
-#[rustfmt::skip]
-const UNITS: [&str; 41] = [
-    "", "b", "B", "byte", "bytes",
-    "kB", "kilobyte", "kilobytes", "k", "K", "Ki", "KiB", "kibibyte", "kibibytes",
-    "MB", "megabyte", "megabytes", "m", "M", "Mi", "MiB", "mebibyte", "mebibytes",
-    "GB", "gigabyte", "gigabytes", "g", "G", "Gi", "GiB", "gibibyte", "gibibytes",
-    "TB", "terabyte", "terabytes", "t", "T", "Ti", "TiB", "tebibyte", "tebibytes",
+/// The units of `com.typesafe.config.impl.SimpleConfig.MemoryUnit` up to terabytes, with their bytes.
+const UNITS: [(&[&str], u64); 9] = [
+    (&["", "b", "B", "byte", "bytes"], 1),
+    (&["kB", "kilobyte", "kilobytes"], 1_000),
+    (&["MB", "megabyte", "megabytes"], 1_000_000),
+    (&["GB", "gigabyte", "gigabytes"], 1_000_000_000),
+    (&["TB", "terabyte", "terabytes"], 1_000_000_000_000),
+    (&["k", "K", "Ki", "KiB", "kibibyte", "kibibytes"], 1 << 10),
+    (&["m", "M", "Mi", "MiB", "mebibyte", "mebibytes"], 1 << 20),
+    (&["g", "G", "Gi", "GiB", "gibibyte", "gibibytes"], 1 << 30),
+    (&["t", "T", "Ti", "TiB", "tebibyte", "tebibytes"], 1 << 40),
 ];
+
+const MIN_BYTES: i32 = 32_000;
 
 /// Fails if Akka or Pekko does not accept the size. Then no process starts.
 ///
@@ -33,13 +39,22 @@ pub fn check_message_size(text: &str) -> Result<(), String> {
 
     let number = text.trim_end_matches(char::is_alphabetic);
     let unit = &text[number.len()..];
-    if !java::parse_double(number).is_some_and(|number| number >= 0.0) {
+    let Some(number) = java::parse_double(number).filter(|number| *number >= 0.0) else {
         return Err("not a number with a unit".to_owned());
-    }
-    if !UNITS.contains(&unit) {
+    };
+    let Some((_, factor)) = UNITS.iter().find(|(names, _)| names.contains(&unit)) else {
         return Err(format!("Akka and Pekko do not know the unit {unit}"));
+    };
+
+    // Akka keeps only the lowest 32 bits, so `2g` is negative, and `5g` is `1g`.
+    let bytes = (number * *factor as f64) as i64;
+    if bytes as i32 >= MIN_BYTES {
+        Ok(())
+    } else if bytes < i64::from(MIN_BYTES) {
+        Err(format!("Akka and Pekko need at least {MIN_BYTES} bytes"))
+    } else {
+        Err("Akka and Pekko take at most 2047m".to_owned())
     }
-    Ok(())
 }
 
 #[cfg(test)]
@@ -56,7 +71,9 @@ mod tests {
             "1.5G",
             "\"10M\"",
             "10M,",
-            "10",
+            "32000",
+            "2047m",
+            "2GB",
         ] {
             assert_eq!(check_message_size(valid), Ok(()), "{valid}");
         }
@@ -67,6 +84,10 @@ mod tests {
             "[1b]",
             "a",
             "-1b",
+            "100",
+            "31k",
+            "2048m",
+            "4g",
             "10M # more",
             "",
         ] {

@@ -89,7 +89,15 @@ fn joined_options(subject: &Subject<'_>, entry: &Entry, text: &str) -> Vec<Joine
     }
     let mut options = find_joined_options(text, strictness, &outer_keys, version);
     options.retain(|option| !ends_in_variable(&text[..option.name.start]));
+    // In `kubernetes.config.file: file:///a`, the scheme looks like the last part of an option.
+    options.retain(|option| option.name.start > 0 || !begins_with_scheme(text));
     options
+}
+
+/// True for `file:/a` and `s3://a`.
+fn begins_with_scheme(text: &str) -> bool {
+    text.split_once(":/")
+        .is_some_and(|(scheme, _)| scheme.bytes().all(|b| b.is_ascii_alphanumeric()))
 }
 
 /// True if a text has a `${` that is not closed. Only its end is searched, which keeps the check linear.

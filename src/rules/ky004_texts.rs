@@ -68,6 +68,9 @@ pub(super) fn refused_text(opt: &Spec, text: &str, reader: Reader) -> Option<Str
     if opt.key == SERIALIZATION && reader == Reader::Legacy {
         return Some("only config.yaml can have this option".to_owned());
     }
+    if opt.key == SERIALIZATION && !text.contains(':') && !["", "[]"].contains(&text) {
+        return Some("each item needs a class, a colon, and the type of its serializer".to_owned());
+    }
     if opt.key == TARGET {
         let mut targets = TARGETS.iter();
         let is_known = targets.any(|target| target.eq_ignore_ascii_case(text));
@@ -109,7 +112,7 @@ pub(super) fn own_example(key: &str) -> Option<&'static str> {
         CLASS_PATHS => "write `file:///PATH` for each jar, with a path that all processes have",
         "scheduler-mode" => "delete the line; its only value, `reactive`, needs `standalone-job`",
         SERIALIZATION => {
-            "delete the line, or move all options to config.yaml and write a YAML list there"
+            "delete the line, or keep all options in config.yaml and write a YAML list there"
         }
         "jobmanager.rpc.port" | "taskmanager.data.port" => "write a port up to 65535",
         "state.backend.rocksdb.localdir" | "state.backend.forst.local-dir" => {

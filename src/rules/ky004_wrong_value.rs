@@ -34,6 +34,7 @@ numbers, floats, true and false, the words of an enum, lists, and maps. Also hos
 classes, the URLs in `pipeline.classpaths`, and the limits of the configured restart strategy and state backend.
 
 `akka.framesize` (`pekko.framesize`) has units of its own: Akka accepts `100m` and `100MB`, but not `100mb`.
+It also refuses less than 32000 bytes, and sizes such as `2g` and `4g`, which do not fit into 31 bits.
 
 Options of named things (`metrics.reporter.NAME.interval`, `external-resource.NAME.amount`) are checked, too. For the
 parameters of a reporter in `config.yaml`, a number or a truth value is reported, because Flink 1.19 to 2.0 passes only

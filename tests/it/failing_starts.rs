@@ -13,6 +13,8 @@ fn options_that_only_a_real_process_reads_stop_it() {
 
     for (options, consequence) in [
         ("pekko.throughput: many", BOTH),
+        ("pekko.framesize: 100", BOTH),
+        ("pekko.framesize: 2g", BOTH),
         ("pekko.tcp.timeout: 1.5 s", BOTH),
         ("blob.service.cleanup.interval: 0", BOTH),
         ("fs.default-scheme: s3://", BOTH),
@@ -64,6 +66,12 @@ fn options_that_only_a_real_process_reads_stop_it() {
         let key = options.split(':').next().expect("a key");
         assert_reported(PLAIN, options, &format!("for `{key}`: {consequence}"));
     }
+
+    assert_reported(
+        "config.yaml",
+        "pipeline.serialization-config: a.B",
+        "job submission fails",
+    );
 
     let on_yarn = "execution.target: yarn-session\nrest.bind-address: 0.0.0.0:8081";
     assert_silent(PLAIN, on_yarn, "KY004");

@@ -23,7 +23,9 @@ const LEFT_OUT: [&str; 5] = [
 
 /// Texts that a process cannot convert: a release, the process, the key and its value.
 #[rustfmt::skip]
-pub(crate) const REFUSED_TEXTS: [(&str, &str, &str, &str); 19] = [
+pub(crate) const REFUSED_TEXTS: [(&str, &str, &str, &str); 23] = [
+    ("1.12.5", "JobManager", "akka.framesize", "31999"),
+    ("1.12.5", "TaskManager", "akka.framesize", "2g"),
     ("1.12.5", "JobManager", "akka.startup-timeout", "1.5 s"),
     ("1.12.5", "TaskManager", "akka.tcp.timeout", "1.5 s"),
     ("1.12.5", "JobManager", "akka.transport.heartbeat.interval", "1.5 s"),
@@ -36,6 +38,8 @@ pub(crate) const REFUSED_TEXTS: [(&str, &str, &str, &str); 19] = [
     ("1.12.5", "TaskManager", "taskmanager.host", "127.0.0.1:6122"),
     ("1.19.3", "TaskManager", "pekko.startup-timeout", "1.5 s"),
     ("1.19.3", "JobManager", "pekko.tcp.timeout", "1.5 s"),
+    ("2.3.0", "JobManager", "pekko.framesize", "2g"),
+    ("2.3.0", "TaskManager", "pekko.framesize", "31999"),
     ("2.3.0", "TaskManager", "fs.default-scheme", "file:///a b"),
     ("2.3.0", "JobManager", "security.module.factory.classes", "a.B,c.D"),
     ("2.3.0", "TaskManager", "shuffle-service-factory.class", "a b"),
