@@ -81,30 +81,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     }
 
     if is_legacy && let Some(effect) = effect_of_brackets(text) {
-        let Span { start, end } = entry.value_span;
-        let brackets = [
-            Span::new(start, start + 1),
-            Span::new(end.saturating_sub(1), end),
-        ];
-        let is_in_file = entry.value_span.end > 0;
-        findings
-            .value(
-                Severity::Error,
-                entry,
-                format!(
-                    "the brackets are part of the quorum string: the ZooKeeper client {effect}"
-                ),
-            )
-            .help("remove the brackets")
-            .fix(
-                "remove the brackets",
-                true,
-                brackets
-                    .into_iter()
-                    .filter(|_| is_in_file)
-                    .map(|span| (span, String::new()))
-                    .collect(),
-            );
+        report_brackets(entry, effect, findings);
         return;
     }
 
@@ -121,6 +98,31 @@ fn effect_of_brackets(text: &str) -> Option<&'static str> {
         return Some("throws an exception");
     }
     (inside.matches(':').count() == 1).then_some("reaches no server")
+}
+
+fn report_brackets(entry: &Entry, effect: &str, findings: &mut Findings<'_>) {
+    let Span { start, end } = entry.value_span;
+    let brackets = [
+        Span::new(start, start + 1),
+        Span::new(end.saturating_sub(1), end),
+    ];
+    let is_in_file = entry.value_span.end > 0;
+    findings
+        .value(
+            Severity::Error,
+            entry,
+            format!("the brackets are part of the quorum string: the ZooKeeper client {effect}"),
+        )
+        .help("remove the brackets")
+        .fix(
+            "remove the brackets",
+            true,
+            brackets
+                .into_iter()
+                .filter(|_| is_in_file)
+                .map(|span| (span, String::new()))
+                .collect(),
+        );
 }
 
 fn report_problems(

@@ -6,15 +6,19 @@ use crate::wrong_values::cluster;
 const PLAIN: &str = "flink-conf.yaml";
 const COMPOSE: &str = "compose.yaml";
 
+const BOTH: &str = "neither JobManager nor TaskManager starts";
+const WARNING: &str = "Flink throws when it reads the option";
+
+/// The first of the options has a wrong value.
+fn assert_consequence(options: &str, consequence: &str) {
+    let key = options.split(':').next().expect("a key");
+    assert_reported(PLAIN, options, &format!("for `{key}`: {consequence}"));
+}
+
 #[test]
 fn options_that_only_a_real_process_reads_stop_it() {
-    const BOTH: &str = "neither JobManager nor TaskManager starts";
-    const WARNING: &str = "Flink throws when it reads the option";
-
     for (options, consequence) in [
         ("pekko.throughput: many", BOTH),
-        ("pekko.framesize: 100", BOTH),
-        ("pekko.framesize: 2g", BOTH),
         ("pekko.tcp.timeout: 1.5 s", BOTH),
         ("blob.service.cleanup.interval: 0", BOTH),
         ("fs.default-scheme: s3://", BOTH),
@@ -47,31 +51,11 @@ fn options_that_only_a_real_process_reads_stop_it() {
             "cleanup-strategy.exponential-delay.attempts: all\ncleanup-strategy.type: none",
             WARNING,
         ),
-        (
-            "metrics.system-resource-probing-interval: -1\nmetrics.system-resource: true",
-            BOTH,
-        ),
-        ("metrics.system-resource-probing-interval: -1", WARNING),
-        (
-            "queryable-state.proxy.query-threads: all\nqueryable-state.enable: true",
-            "the TaskManager does not start",
-        ),
-        (
-            "taskmanager.network.memory.fraction: 40%\ntaskmanager.memory.network.fraction: 0.1",
-            WARNING,
-        ),
         // The JobManager of an application does not read it.
         ("jobstore.expiration-time: 1h", WARNING),
     ] {
-        let key = options.split(':').next().expect("a key");
-        assert_reported(PLAIN, options, &format!("for `{key}`: {consequence}"));
+        assert_consequence(options, consequence);
     }
-
-    assert_reported(
-        "config.yaml",
-        "pipeline.serialization-config: a.B",
-        "job submission fails",
-    );
 
     let on_yarn = "execution.target: yarn-session\nrest.bind-address: 0.0.0.0:8081";
     assert_silent(PLAIN, on_yarn, "KY004");
@@ -80,6 +64,36 @@ fn options_that_only_a_real_process_reads_stop_it() {
     assert_reported(COMPOSE, &cluster(expiration, ""), "error KY004");
     let application = pod_with_options("standalone-job", expiration);
     assert_reported("wren.yaml", &application, "warning KY004");
+}
+
+#[test]
+fn a_second_option_decides_whether_a_process_reads_a_value() {
+    const PROBING: &str = "metrics.system-resource-probing-interval: -1";
+
+    assert_consequence(PROBING, WARNING);
+    assert_consequence(&format!("{PROBING}\nmetrics.system-resource: true"), BOTH);
+    assert_consequence(
+        "queryable-state.proxy.query-threads: all\nqueryable-state.enable: true",
+        "the TaskManager does not start",
+    );
+    assert_consequence(
+        "taskmanager.network.memory.fraction: 40%\ntaskmanager.memory.network.fraction: 0.1",
+        WARNING,
+    );
+}
+
+#[test]
+fn a_message_size_has_limits() {
+    assert_consequence("pekko.framesize: 100", BOTH);
+    assert_consequence("pekko.framesize: 2g", BOTH);
+    assert_silent(PLAIN, "pekko.framesize: 2047m", "KY004");
+}
+
+#[test]
+fn a_class_needs_its_serializer() {
+    let list = "pipeline.serialization-config:\n  - a.B";
+    assert_reported("config.yaml", list, "job submission fails");
+    assert_silent("config.yaml", &format!("{list}: {{type: pojo}}"), "KY004");
 }
 
 #[test]
