@@ -3,6 +3,8 @@
 use crate::given_files::repository;
 use crate::setup_faults::{assert_finding, cluster};
 use crate::support::fctl;
+use std::fs::{self, Permissions};
+use std::os::unix::fs::PermissionsExt as _;
 
 #[test]
 fn a_part_of_a_project_can_use_the_names_of_other_files() {
@@ -26,6 +28,33 @@ fn a_part_of_a_project_can_use_the_names_of_other_files() {
         let run = fctl(["validate", files[0].0]).dir(directory.path()).run();
         let finding = format!("{expected} [MA020]");
         assert!(run.stdout.contains(&finding), "{files:?}\n{}", run.stdout);
+    }
+}
+
+#[test]
+fn the_files_of_other_people_in_tmp_belong_to_no_project() {
+    let text = cluster("depends_on: [kafka]");
+    let script = ("up.sh", "docker compose up");
+    let kafka = ("kafka.yaml", "services:\n  kafka: {image: kafka}\n");
+    let git = (".git/HEAD", "");
+
+    for (name, others, mode, expected) in [
+        ("demo/flink.yaml", &[script][..], 0o1777, "info"),
+        ("demo/compose.yaml", &[kafka], 0o1777, "error"),
+        ("demo/flink.yaml", &[script], 0o755, "error"),
+        ("demo/compose.yaml", &[kafka], 0o755, "none"),
+        ("compose.yaml", &[kafka], 0o1777, "none"),
+        ("demo/compose.yaml", &[kafka, git], 0o1777, "none"),
+    ] {
+        let directory = repository(&[others, &[(name, &text)]].concat());
+        fs::set_permissions(directory.path(), Permissions::from_mode(mode)).expect("a mode");
+
+        let run = fctl(["validate", name]).dir(directory.path()).run();
+        let severity = ["error", "info"]
+            .into_iter()
+            .find(|severity| run.stdout.contains(&format!("{severity} [MA020]")));
+        let context = format!("{name} {others:?} {mode:o}\n{}", run.stdout);
+        assert_eq!(severity.unwrap_or("none"), expected, "{context}");
     }
 }
 

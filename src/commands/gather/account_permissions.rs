@@ -78,10 +78,7 @@ pub(super) fn add_permissions(text: &FileText<'_>, configs: &mut LoadedConfigs) 
 
 pub(super) fn scope_of(path: &Path, bounds: &Bounds) -> Option<ProjectScope> {
     let real_path = bounds.real_path(path)?;
-    let levels = real_path.ancestors().skip(1);
-    let levels: Vec<&Path> = levels
-        .take_while(|level| bounds.contain_real_path(level))
-        .collect();
+    let levels: Vec<&Path> = bounds.levels(real_path.parent()?).collect();
     let repository = levels.iter().position(|level| level.join(".git").exists());
 
     let top = match repository {

@@ -22,7 +22,6 @@ use crate::flink::Version;
 use crate::io::Bounds;
 use std::cell::{LazyCell, RefCell};
 use std::collections::HashMap;
-use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -142,8 +141,6 @@ pub(super) struct DirectoryContainers {
     pub(super) kustomization_directory: Option<PathBuf>,
     /// True for the root of a repository.
     is_repository: bool,
-    /// True for a directory in which everybody may write.
-    is_for_all: bool,
 }
 
 impl DirectoryContainers {
@@ -190,10 +187,7 @@ fn read_levels(directory: &Path, bounds: &Bounds) -> Vec<Rc<DirectoryContainers>
     let mut found = Vec::new();
     // The three directories of `src/main/resources` do not count.
     let level_count = 1 + MOST_LEVELS + if is_resource(directory) { 3 } else { 0 };
-    for level in directory.ancestors().take(level_count) {
-        if !bounds.contain_real_path(level) {
-            break;
-        }
+    for level in bounds.levels(directory).take(level_count) {
         let known = KNOWN.with_borrow(|known| known.get(level).cloned());
         let containers = known.unwrap_or_else(|| {
             let read = Rc::new(read_directory(level, bounds));
@@ -206,10 +200,6 @@ fn read_levels(directory: &Path, bounds: &Bounds) -> Vec<Rc<DirectoryContainers>
             read
         });
 
-        // In a directory for everybody, such as /tmp, the files of other people count for nothing.
-        if containers.is_for_all && !found.is_empty() {
-            break;
-        }
         let is_last = containers.is_repository;
         found.push(containers);
         if is_last {
@@ -221,12 +211,10 @@ fn read_levels(directory: &Path, bounds: &Bounds) -> Vec<Rc<DirectoryContainers>
 
 fn read_directory(directory: &Path, bounds: &Bounds) -> DirectoryContainers {
     let names = DirectoryNames::read(directory);
-    let metadata = std::fs::metadata(directory);
     let mut found = DirectoryContainers {
         build_file: names.build_file.map(|name| directory.join(name)),
         kustomization_directory: names.has_kustomization.then(|| directory.to_owned()),
         is_repository: names.is_repository(directory),
-        is_for_all: metadata.is_ok_and(|metadata| metadata.mode() & 0o1000 != 0),
         ..DirectoryContainers::default()
     };
     for container in service_containers(directory, &names, bounds) {
@@ -246,10 +234,7 @@ fn read_directory(directory: &Path, bounds: &Bounds) -> DirectoryContainers {
     }
 
     // An image can be built from the directory of its Dockerfile, or from one above it.
-    let levels = directory.ancestors().take(1 + MOST_LEVELS);
-    let contexts: Vec<&Path> = levels
-        .filter(|level| bounds.contain_real_path(level))
-        .collect();
+    let contexts: Vec<&Path> = bounds.levels(directory).take(1 + MOST_LEVELS).collect();
     for name in &names.dockerfiles {
         let path = directory.join(name);
         let text = read_text(&path).filter(|text| is_about_flink(text));

@@ -315,36 +315,34 @@ fn is_merged_by(path: &Path, bounds: &Bounds, uses_named_files: impl Fn(&str) ->
 pub(super) fn is_included_from_above(path: &Path, bounds: &Bounds) -> bool {
     const MOST_LEVELS: usize = 6;
 
-    let levels = path.ancestors().skip(1).take(MOST_LEVELS);
-    levels
-        .filter(|level| bounds.contain_real_path(level))
-        .any(|level| {
-            let relative = path.strip_prefix(level).unwrap_or(path).to_string_lossy();
-            // A name without a directory is also the end of other paths.
-            let names_it = |line: &str| {
-                let mut words = line.split([' ', '"', '\'', ',', '[', ']']);
-                relative.contains('/') && line.contains(&*relative)
-                    || words.any(|word| word.trim_start_matches("./") == relative)
-            };
-            let includes_it = |text: String| {
-                let mut lines = text
-                    .lines()
-                    .skip_while(|line| !line.starts_with("include:"))
-                    .take_while(|line| {
-                        line.starts_with("include:")
-                            || !line.starts_with(|c: char| c.is_alphabetic() || c == '.')
-                    });
-                lines.any(|line| names_it(line) && !line.trim_start().starts_with('#'))
-            };
+    let levels = bounds.levels(path.parent().unwrap_or(path));
+    levels.take(MOST_LEVELS).any(|level| {
+        let relative = path.strip_prefix(level).unwrap_or(path).to_string_lossy();
+        // A name without a directory is also the end of other paths.
+        let names_it = |line: &str| {
+            let mut words = line.split([' ', '"', '\'', ',', '[', ']']);
+            relative.contains('/') && line.contains(&*relative)
+                || words.any(|word| word.trim_start_matches("./") == relative)
+        };
+        let includes_it = |text: String| {
+            let mut lines = text
+                .lines()
+                .skip_while(|line| !line.starts_with("include:"))
+                .take_while(|line| {
+                    line.starts_with("include:")
+                        || !line.starts_with(|c: char| c.is_alphabetic() || c == '.')
+                });
+            lines.any(|line| names_it(line) && !line.trim_start().starts_with('#'))
+        };
 
-            let files = ProjectFiles::directly_in(level).files;
-            files
-                .iter()
-                .filter(|other| is_yaml(other))
-                .take(MOST_FILES)
-                .filter_map(|other| read_text(other))
-                .any(includes_it)
-        })
+        let files = ProjectFiles::directly_in(level).files;
+        files
+            .iter()
+            .filter(|other| is_yaml(other))
+            .take(MOST_FILES)
+            .filter_map(|other| read_text(other))
+            .any(includes_it)
+    })
 }
 
 /// True for a line that gives several files to Docker Compose. A link in Markdown has two names, too.
@@ -418,11 +416,8 @@ pub(super) fn files_around(
     is_wanted: impl Fn(&Path) -> bool,
 ) -> impl Iterator<Item = (PathBuf, String)> {
     let is_in_root = path.with_file_name(".git").is_dir();
-    let levels = path
-        .ancestors()
-        .skip(1)
-        .take(if is_in_root { 1 } else { 2 });
-    let levels = levels.filter(|level| bounds.contain_real_path(level));
+    let levels = bounds.levels(path.parent().unwrap_or(path));
+    let levels = levels.take(if is_in_root { 1 } else { 2 });
     let directories =
         levels.flat_map(|level| [level.to_owned(), level.join("scripts"), level.join("bin")]);
 

@@ -68,8 +68,8 @@ fn is_deployed(file: &ConfigFile) -> bool {
         &[&name]
     };
 
-    let levels = path.ancestors().skip(1).take(MOST_LEVELS);
-    let mut levels = levels.filter(|level| file.bounds.contain_real_path(level));
+    let directory = path.parent().unwrap_or(&path);
+    let mut levels = file.bounds.levels(directory).take(MOST_LEVELS);
     levels.any(|level| names.iter().any(|name| is_deployed_from(level, name)))
 }
 

@@ -126,11 +126,7 @@ pub(super) fn is_last_step(kustomization: &Path, bounds: &Bounds) -> bool {
 
 /// Where the search for overlays begins. `None` if no kustomization can list the file.
 fn top_directory<'a>(real_path: &'a Path, bounds: &Bounds) -> Option<&'a Path> {
-    let levels: Vec<&Path> = real_path
-        .ancestors()
-        .skip(1)
-        .take_while(|level| bounds.contain_real_path(level))
-        .collect();
+    let levels: Vec<&Path> = bounds.levels(real_path.parent()?).collect();
     let mut nearest = levels.iter().take(MOST_LEVELS);
     let base = nearest.position(|level| read_kustomization(level, bounds).is_some())?;
 

@@ -8,6 +8,7 @@ use crate::config::script_addresses::is_script_name;
 use crate::error::Error;
 use crate::flink::job_file::JobLanguage;
 use crate::flink::target::FileName;
+use std::os::unix::fs::MetadataExt as _;
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
@@ -127,6 +128,18 @@ impl Bounds {
         root.is_none_or(|root| path.starts_with(&root.real))
     }
 
+    /// A directory and those above it, as far as their files can belong to the same project. The path
+    /// must be absolute and without links.
+    ///
+    /// A directory for everybody, such as `/tmp`, has the files of other people. So it counts only
+    /// if it is the first one, or if the user searches it.
+    pub(crate) fn levels<'a>(&self, directory: &'a Path) -> impl Iterator<Item = &'a Path> {
+        directory.ancestors().take_while(move |level| {
+            let is_asked_for = *level == directory || self.is_search();
+            self.contain_real_path(level) && (is_asked_for || !is_for_everybody(level))
+        })
+    }
+
     /// Fails if the file must not be read, with the reason.
     fn check_allowed(&self, path: &Path) -> Result<(), &'static str> {
         let Some(real_path) = self.real_path(path) else {
@@ -216,8 +229,16 @@ pub(super) fn is_yaml(path: &Path) -> bool {
     extension == "yaml" || extension == "yml" || is_template
 }
 
+/// True for a directory with the sticky bit, unless it is a Git repository.
+fn is_for_everybody(directory: &Path) -> bool {
+    const STICKY_BIT: u32 = 0o1000;
+
+    let metadata = directory.metadata();
+    metadata.is_ok_and(|metadata| metadata.mode() & STICKY_BIT != 0)
+        && !directory.join(".git").exists()
+}
+
 /// True if a file belongs to the user who runs fctl, or to root.
 pub(crate) fn is_own_file(metadata: &std::fs::Metadata) -> bool {
-    use std::os::unix::fs::MetadataExt as _;
     [0, rustix::process::geteuid().as_raw()].contains(&metadata.uid())
 }
