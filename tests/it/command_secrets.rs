@@ -144,6 +144,8 @@ fn no_command_shows_a_login_without_a_name() {
         "wren.url: jdbc:sqlserver://db;user=bob;password=a h7Kq2",
         r#"wren.url: "Server=db;Password=a h7Kq2""#,
         "wren.url: Server=db; Pwd=a h7Kq2;",
+        "wren.url: Server=db;Token=a h7Kq2",
+        "wren.url: jdbc:sqlserver://db;user=bob;trustStorePassword=a h7Kq2",
         "wren.url: jdbc:mysql://db/shop?user=bob&password=a h7Kq2",
         r#"wren.init: "[\"docker\",\"login\",\"-p\",\"h7Kq2\"]""#,
         "wren.init: sqlplus -S bob/h7Kq2@db",

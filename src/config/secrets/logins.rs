@@ -153,16 +153,13 @@ fn last_password(line: &str) -> Option<Span> {
     let (before, value) = line.rsplit_once('=')?;
     let (properties, name) = before.rsplit_once([';', '&', '?'])?;
 
-    let is_password = ["password", "pwd"]
-        .iter()
-        .any(|own| name.trim().eq_ignore_ascii_case(own));
+    let name = name.trim();
+    let is_property = name.chars().all(|c| c.is_alphanumeric() || c == '_');
     let is_connection_string = properties.contains('=') || properties.contains("://");
-    let length = value
-        .find(['"', '\'', '`', ';', '&'])
-        .unwrap_or(value.len());
+
     let start = before.len() + 1;
-    let password = value[..length].trim_end();
-    (is_password && is_connection_string && password.contains(' '))
+    let password = value.split(['"', '\'', '`', ';', '&']).next()?.trim_end();
+    (is_property && is_connection_string && password.contains(' ') && is_sensitive(name))
         .then(|| Span::new(start, start + password.len()))
 }
 
