@@ -64,6 +64,7 @@ mod tmp_directories;
 mod typed;
 mod useless_clusters;
 mod user_jars;
+mod value_limits;
 mod values;
 mod wild;
 #[rustfmt::skip]
