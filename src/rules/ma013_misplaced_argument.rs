@@ -2,7 +2,8 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::manifest::{
-    BareEffect, FaultKind, FlinkProcess, ImageMaker, LostArgument, Property, PropertyFault, Role,
+    BareEffect, FaultKind, FlinkProcess, GivenToJob, ImageMaker, LostArgument, Property,
+    PropertyFault, Role,
 };
 use crate::flink::Version;
 use crate::report::Severity;
@@ -142,48 +143,58 @@ fn without_flag_message(key: &str, effect: BareEffect) -> LostMessage {
     }
 }
 
+/// The argument in backticks, or a description of one that can be a secret.
+fn argument_text(first: Option<&str>) -> String {
+    first.map_or_else(
+        || "the job's first argument".to_owned(),
+        |word| format!("`{word}`"),
+    )
+}
+
+fn given_to_job_message(given: &GivenToJob) -> LostMessage {
+    let (option, first) = (&given.option, argument_text(given.first.as_deref()));
+    let (severity, consequence) = if given.loses_state {
+        (Severity::Error, "the job starts without its state")
+    } else {
+        (Severity::Warning, "it has no effect")
+    };
+
+    let help = if given.is_other_version && given.first.as_deref() == Some("--host") {
+        "write `-D jobmanager.rpc.address=...` instead of `--host`, which Flink 2 does not have"
+            .to_owned()
+    } else if given.is_other_version {
+        format!("remove {first}: this Flink version does not have it")
+    } else if given.loses_state {
+        // With a wrong directory, the JobManager does not start at all.
+        format!(
+            "to start from a savepoint, write `{option}` with its own directory before {first}; else remove the option"
+        )
+    } else {
+        format!("move `{option}` before {first}")
+    };
+
+    LostMessage {
+        severity,
+        message: format!(
+            "Flink gives all arguments from {first} on to the job, `{option}` too: {consequence}"
+        ),
+        help,
+    }
+}
+
 fn lost_message(argument: &LostArgument) -> LostMessage {
     match argument {
-        LostArgument::GivenToJob {
-            option,
-            first,
-            loses_state,
-            is_other_version,
-        } => LostMessage {
-            severity: if *loses_state {
-                Severity::Error
-            } else {
-                Severity::Warning
-            },
-            message: format!(
-                "Flink gives all arguments from `{first}` on to the job, `{option}` too: {}",
-                if *loses_state {
-                    "the job starts without its state"
-                } else {
-                    "it has no effect"
-                }
-            ),
-            help: if first == "--host" && *is_other_version {
-                "write `-D jobmanager.rpc.address=...` instead of `--host`, which Flink 2 does not have"
-                    .to_owned()
-            } else if *is_other_version {
-                format!("remove `{first}`: this Flink version does not have it")
-            } else if *loses_state {
-                // With a wrong directory, the JobManager does not start at all.
-                format!(
-                    "to start from a savepoint, write `{option}` with its own directory before `{first}`; else remove the option"
-                )
-            } else {
-                format!("move `{option}` before `{first}`")
-            },
-        },
-        LostArgument::SavepointVariable { name, first } => LostMessage {
-            severity: Severity::Error,
-            message: format!(
-                "Flink gives all arguments from `{first}` on to the job, the savepoint in {name} too: the job starts without its state"
-            ),
-            help: format!("move the variable {name} before `{first}`"),
-        },
+        LostArgument::GivenToJob(given) => given_to_job_message(given),
+        LostArgument::SavepointVariable { name, first } => {
+            let first = argument_text(first.as_deref());
+            LostMessage {
+                severity: Severity::Error,
+                message: format!(
+                    "Flink gives all arguments from {first} on to the job, the savepoint in {name} too: the job starts without its state"
+                ),
+                help: format!("move the variable {name} before {first}"),
+            }
+        }
         LostArgument::WithoutFlag { key, effect } => without_flag_message(key, *effect),
         LostArgument::Volume => LostMessage {
             severity: Severity::Warning,

@@ -1,6 +1,7 @@
 //! A report hides the arguments of commands that can be passwords.
 
 use crate::given_files::repository;
+use crate::plain_pods::findings;
 use crate::support::fctl;
 use expect_test::expect;
 use fctl::config::secrets::{Masked, command_secrets};
@@ -18,6 +19,24 @@ fn neither_a_finding_nor_a_diff_shows_a_password() {
             output.contains("a.B -p ******") && !output.contains("h7Kq2"),
             "{output}"
         );
+    }
+}
+
+#[test]
+fn a_message_does_not_quote_an_argument_that_can_be_a_password() {
+    const EXPORT: &str = "export SAVEPOINT='--fromSavepoint /a'";
+
+    for first in ["h7Kq2", "-ph7Kq2", "-h7Kq2", "--h7Kq2", "bob:h7Kq2@db"] {
+        for lost in ["--fromSavepoint /a", "$SAVEPOINT", "-Dparallelism.default:h7Kq2"] {
+            let text = format!(
+                "services:\n  job:\n    image: flink:1.20.1\n    command: standalone-job -j a.B {first} {lost}\n"
+            );
+            let found = findings(&[("compose.yaml", &text), ("up.sh", EXPORT)]);
+            assert!(
+                found.contains("MA013") && !found.contains("h7Kq2"),
+                "{found}"
+            );
+        }
     }
 }
 

@@ -592,23 +592,35 @@ pub(super) fn removed_api(version: &str) -> Option<&'static str> {
 /// Why Flink does not read an argument.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum LostArgument {
-    /// It stands behind `first`, from which on all arguments belong to the job.
-    GivenToJob {
-        option: String,
-        first: String,
-        /// True if the job starts without its savepoint.
-        loses_state: bool,
-        /// True if `first` is an option of other Flink versions.
-        is_other_version: bool,
-    },
+    GivenToJob(GivenToJob),
     /// A variable for the savepoint stands behind `first`. Only a script can show its value.
-    SavepointVariable { name: String, first: String },
+    SavepointVariable {
+        name: String,
+        first: Option<String>,
+    },
     /// `key=value` without `-D`.
-    WithoutFlag { key: String, effect: BareEffect },
+    WithoutFlag {
+        key: String,
+        effect: BareEffect,
+    },
     /// An entry for `volumes` stands in the list of `command`.
     Volume,
     /// `jobmanager` starts no job.
-    NoJob { option: String },
+    NoJob {
+        option: String,
+    },
+}
+
+/// An option of Flink behind `first`, from which on all arguments belong to the job.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct GivenToJob {
+    pub option: String,
+    /// `None` if this argument can be a secret.
+    pub first: Option<String>,
+    /// True if the job starts without its savepoint.
+    pub loses_state: bool,
+    /// True if `first` is an option of other Flink versions.
+    pub is_other_version: bool,
 }
 
 /// What an argument `key=value` without `-D` leads to.

@@ -3,7 +3,7 @@
 
 use super::arguments::{Role, bare_options};
 use super::configured_container::ConfiguredContainer;
-use super::container_fault::{BareEffect, ContainerFault, FaultKind, LostArgument};
+use super::container_fault::{BareEffect, ContainerFault, FaultKind, GivenToJob, LostArgument};
 use super::container_start::ROLES;
 use super::entry_point_options::count_own_arguments;
 use super::flink_container::FlinkContainer;
@@ -13,6 +13,10 @@ use super::option_map::is_option_like;
 use super::placed_text::PlacedText;
 use super::process::ImageMaker;
 use super::template::contains_any;
+use crate::config::secrets::quotable_argument;
+
+/// A message quotes at most this many characters of an argument.
+const LONGEST_QUOTE: usize = 80;
 
 /// What a container of Flink starts, with its arguments.
 enum Start<'a> {
@@ -91,17 +95,17 @@ fn lost_in_application<'a>(
         return savepoint_variable(of_job);
     };
     let known_elsewhere = count_own_arguments(of_job, None) > 0;
-    let kind = LostArgument::GivenToJob {
+    let given = GivenToJob {
         option: if name == "-D" {
-            shown_text(argument)
+            property_text(argument)
         } else {
             name.to_owned()
         },
-        first: shown_text(first),
+        first: quoted_text(first),
         loses_state: savepoint.is_some(),
         is_other_version: known_elsewhere,
     };
-    Some((argument, kind))
+    Some((argument, LostArgument::GivenToJob(given)))
 }
 
 /// Finds `${SAVEPOINT:-}` behind the first argument of the job.
@@ -115,7 +119,7 @@ fn savepoint_variable(of_job: &[PlacedText]) -> Option<(&PlacedText, LostArgumen
         // Another variable can be empty, or have options of Flink.
         let is_lost =
             is_name && contains_any(name, &["RESTORE", "SAVEPOINT"]) && !first.text.contains('$');
-        let (name, first) = (name.to_owned(), shown_text(first));
+        let (name, first) = (name.to_owned(), quoted_text(first));
         is_lost.then_some((word, LostArgument::SavepointVariable { name, first }))
     })
 }
@@ -207,8 +211,14 @@ pub(super) fn colon_in_command(container: &FlinkContainer) -> Option<ContainerFa
     })
 }
 
-/// The argument without its value, which can be a secret.
-fn shown_text(word: &PlacedText) -> String {
-    let name = word.text.split('=').next().unwrap_or("");
-    name.chars().take(80).collect()
+/// `-Dkey` for `-Dkey=value` and `-Dkey:value`. The value can be a secret.
+fn property_text(word: &PlacedText) -> String {
+    let name = word.text.split(['=', ':']).next().unwrap_or("");
+    name.chars().take(LONGEST_QUOTE).collect()
+}
+
+/// `None` for an argument of the job that can be a secret.
+fn quoted_text(word: &PlacedText) -> Option<String> {
+    let text = quotable_argument(&word.text)?;
+    Some(text.chars().take(LONGEST_QUOTE).collect())
 }

@@ -188,8 +188,8 @@ pub use connector_jars::{LAST_OLD_CDC, cdc_version, connector_for_flink_1};
 pub use connector_releases::released_version;
 pub use container_directories::{DIRECTORY_OPTIONS, path_of_file_uri};
 pub use container_fault::{
-    BareEffect, ContainerFault, FaultKind, LostArgument, OptionPlace, PluginFault, ScriptFault,
-    ScriptSource,
+    BareEffect, ContainerFault, FaultKind, GivenToJob, LostArgument, OptionPlace, PluginFault,
+    ScriptFault, ScriptSource,
 };
 pub use container_faults::merge_same;
 pub use container_start::ending_command;

@@ -235,6 +235,16 @@ impl CommandReader {
     }
 }
 
+/// The part of a job's argument that a message can quote: a path, or a flag without its value. `None`
+/// for a word that can be a password.
+pub fn quotable_argument(word: &str) -> Option<&str> {
+    let name = word.split('=').next().unwrap_or(word);
+    // `-pVALUE` has its value behind the first letter.
+    let has_no_value = name.starts_with("--") || name.len() == "-p".len();
+    let is_flag = is_flag_name(name) && has_no_value && !has_unusual_digits(name);
+    (is_flag || is_listed(KNOWN_FLAGS, name) || is_harmless(word)).then_some(name)
+}
+
 /// True for `--inputTopic` and `--s3.bucket`. With both capitals and digits, a word can be a
 /// password.
 pub fn is_flag_name(word: &str) -> bool {

@@ -12,7 +12,7 @@ mod logins;
 pub(super) mod names;
 pub(super) mod pairs;
 
-pub use command::{command_secrets, has_unusual_digits, is_flag_name};
+pub use command::{command_secrets, has_unusual_digits, is_flag_name, quotable_argument};
 pub use file::{Masked, spans, values};
 pub(crate) use generated::looks_generated;
 pub(crate) use likely::{begins_with_login, is_cut_in_login};
