@@ -68,21 +68,27 @@ pub fn is_provided_in(need: JobNeed, text: &str) -> bool {
     }
 }
 
-/// False if a text only names one of the two jars of Hadoop's client, or `hadoop-client-3.4.2.jar`,
-/// which has no classes. A build gets all that its dependency needs.
+/// True if a text names both jars of Hadoop's client, or the dependency of a build, which brings both.
+/// `hadoop-client-3.4.2.jar` itself has no classes.
 fn has_hadoop_client(text: &str) -> bool {
+    const CLIENT: &str = "hadoop-client";
     const PARTS: [&str; 2] = ["-api", "-runtime"];
 
-    let is_single_jar = |rest: &str| {
-        let part = PARTS.iter().find_map(|part| rest.strip_prefix(part));
-        let version = part.unwrap_or(rest).strip_prefix(['-', '/']);
-        version.is_some_and(|text| part.is_some() || text.starts_with(|c: char| c.is_ascii_digit()))
+    let has_both_jars = PARTS
+        .iter()
+        .all(|part| text.contains(&format!("{CLIENT}{part}")));
+
+    // In the name or the URL of a jar, `-` or `/` leads to its version.
+    let is_name_of_jar = |ending: &str| {
+        let behind_part = PARTS.iter().find_map(|part| ending.strip_prefix(part));
+        let version = behind_part.unwrap_or(ending).strip_prefix(['-', '/']);
+        version.is_some_and(|version| {
+            behind_part.is_some() || version.starts_with(|c: char| c.is_ascii_digit())
+        })
     };
-    let rests = || text.split("hadoop-client").skip(1);
-    rests().any(|rest| !is_single_jar(rest))
-        || PARTS
-            .iter()
-            .all(|part| rests().any(|rest| rest.starts_with(part)))
+    let has_dependency = !text.split(CLIENT).skip(1).all(is_name_of_jar);
+
+    has_both_jars || has_dependency
 }
 
 /// True if a text names this part of the connector for JDBC, or the jar with all parts.

@@ -142,24 +142,16 @@ impl DeployFile {
 
     /// True if a line can give the object in `file` an `upgradeMode` that keeps the state.
     fn keeps_state_in_upgrades(&self, file: &str) -> bool {
-        let assigns_mode = |line: &str| {
-            let mut rests = UPGRADE_MODE_PATHS
-                .iter()
-                .filter_map(|path| line.split_once(path));
-            let value = rests.find_map(|(_, rest)| rest.trim_start().strip_prefix('='));
-            let mut words = value.unwrap_or_default().split([' ', '"', '\'', ',']);
-
-            let is_for_other_file = contains_any(line, &[".yaml", ".yml"]) && !line.contains(file);
-            value.is_some_and(|value| !value.starts_with('='))
-                && words.any(|word| word == "last-state" || word == "savepoint")
-                && !is_for_other_file
-        };
-
+        let names_yaml = |text: &str| contains_any(text, &[".yaml", ".yml"]);
         let is_test =
             self.name.starts_with("test") || contains_any(&self.name, &["_test", ".test"]);
-        !is_test
-            && !contains_any(&self.name, &[".yaml", ".yml"])
-            && self.text.lines().any(assigns_mode)
+        if is_test || names_yaml(&self.name) {
+            return false;
+        }
+
+        let is_for_other_file = |line: &str| names_yaml(line) && !line.contains(file);
+        let mut lines = self.text.lines();
+        lines.any(|line| assigns_mode_with_state(line) && !is_for_other_file(line))
     }
 
     fn mounts(&self, path: &str) -> bool {
@@ -170,6 +162,19 @@ impl DeployFile {
                 .is_some_and(|target| target.len() > 1 && Path::new(path).starts_with(target))
         })
     }
+}
+
+/// True for `job['upgradeMode'] = 'savepoint'`, and false for a comparison with `==`.
+fn assigns_mode_with_state(line: &str) -> bool {
+    let value = UPGRADE_MODE_PATHS.iter().find_map(|path| {
+        let (_, rest) = line.split_once(path)?;
+        rest.trim_start().strip_prefix('=')
+    });
+
+    value.is_some_and(|value| {
+        let mut words = value.split([' ', '"', '\'', ',']);
+        !value.starts_with('=') && words.any(|word| word == "last-state" || word == "savepoint")
+    })
 }
 
 impl DeployStep {

@@ -1,7 +1,7 @@
 //! Compares the Flink version of a client in a compose file with that of its cluster.
 
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::files_around::may_be_overridden;
+use super::merged_compose::may_be_overridden;
 use super::readers::find_service;
 use super::started_command::StartedCommand;
 use crate::config::manifest::{FaultKind, SubmitCommand, WorkloadFault, contains_any};

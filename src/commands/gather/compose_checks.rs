@@ -7,14 +7,12 @@ use super::compose_part::{
     has_default_name, is_defined_elsewhere, is_merged_by_variable, mark_lone_part,
 };
 use super::containers::{read_text, services_of};
+use super::created_paths::is_never_created;
 use super::endless_wait::{endless_loop, failing_health_check};
 use super::env_file::{missing_env_file, published_secret};
 use super::failing_build::{check_builds, other_version};
 use super::file_text::FileText;
-use super::files_around::{
-    any_file_around, is_included_from_above, is_never_created, is_script, is_used_alone,
-    may_be_overridden, may_get_more_services,
-};
+use super::files_around::{any_file_around, is_script};
 use super::hidden_defaults::hidden_defaults;
 use super::hidden_jars::{lacks_flink, lacks_flink_jars};
 use super::idle_entrypoint::{ending_default_command, idle_entrypoint};
@@ -24,6 +22,9 @@ use super::job_checks::find_job_fault;
 use super::job_code::JobCode;
 use super::job_directory::job_directory_fault;
 use super::listed_file::is_listed;
+use super::merged_compose::{
+    is_included_from_above, is_used_alone, may_be_overridden, may_get_more_services,
+};
 use super::missing_jars::missing_jar;
 use super::missing_paths::{
     is_file_beside, is_missing_compose_file, is_missing_context, is_missing_file,

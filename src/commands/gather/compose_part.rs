@@ -1,11 +1,9 @@
 //! Finds out whether a compose file is only a part of a project, so that other files can define its names.
 
 use super::containers::read_text;
-use super::files_around::{
-    any_file_around, files_around, is_included_from_above, is_script, is_yaml, merged_from_root,
-    starts_alone,
-};
+use super::files_around::{any_file_around, files_around, is_script, is_yaml};
 use super::included_files::{IncludingFile, has_key};
+use super::merged_compose::{is_included_from_above, merged_from_root, starts_alone};
 use super::project_files::root_above;
 use super::repository_lines::has_line;
 use crate::config::manifest::{ContainerFault, FaultKind, Refusal, file_name};

@@ -5,7 +5,9 @@ use super::assessed::LoadOptions;
 use super::deployment_image::describe_image;
 use super::file_text::{FileText, LoadedConfigs};
 use super::operator_files::OperatorFiles;
-use super::{account_permissions, chart, compose_checks, files_around, kustomize, related_files};
+use super::{
+    account_permissions, chart, compose_checks, kustomize, operator_version, related_files,
+};
 use super::{built_overlay, embedded, overlays, refused_chart, rendered_chart};
 use crate::cli::shared::TargetArgs;
 use crate::config::decode::{self, Encoding};
@@ -230,7 +232,7 @@ fn describe_operator(text: &FileText<'_>, defaults: OperatorDefaults, configs: &
     let real_path = LazyCell::new(|| text.path.as_deref().and_then(|path| bounds.real_path(path)));
     let is_old = LazyCell::new(|| {
         let path = real_path.as_ref();
-        path.is_some_and(|path| files_around::has_old_operator(path, bounds))
+        path.is_some_and(|path| operator_version::has_old_operator(path, bounds))
     });
     let project = LazyCell::new(|| OperatorFiles::around(text));
 

@@ -2,8 +2,9 @@
 
 use super::containers::{DescribedContainer, normalized, read_text, services_of};
 use super::copy_source::{is_plain_source, is_written_file, path_in_context};
-use super::files_around::{is_never_created, may_be_overridden};
+use super::created_paths::is_never_created;
 use super::job_code::JobCode;
+use super::merged_compose::may_be_overridden;
 use super::misplaced_connector::connector_as_plugin;
 use super::missing_paths::{exists_from_root, has_files};
 use super::new_setuptools::new_setuptools;

@@ -1,8 +1,7 @@
 //! Checks a directory of the host that a service mounts over Flink's `lib`, or over all of Flink.
 
-use super::files_around::{
-    any_file_around, files_around, has_extension, is_never_created, is_script,
-};
+use super::created_paths::is_never_created;
+use super::files_around::{any_file_around, files_around, has_extension, is_script};
 use super::missing_paths::{is_ignored_directory, is_missing_file};
 use super::plain_path::normalized;
 use super::project_files::root_above;

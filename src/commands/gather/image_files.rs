@@ -3,7 +3,7 @@
 use super::cache::Cache;
 use super::containers::{normalized, read_text};
 use super::copy_source::{is_plain_source, is_written_file, path_in_context};
-use super::files_around::{is_never_created, matches_pattern};
+use super::created_paths::{is_never_created, matches_pattern};
 use super::image_source::ImageSource;
 use super::job_builds::{JobBuild, JobBuilds};
 use super::missing_paths::has_files;

@@ -1,9 +1,10 @@
 //! Compares the directory for checkpoints in the code of a job with the volumes of a compose file.
 
 use super::containers::{DescribedContainer, read_text, services_of};
+use super::created_paths::is_created_by_docker;
 use super::default_directory::{directory_of_variable, only_checkpoint_directory};
 use super::directory_names::is_compose_directory;
-use super::files_around::{is_created_by_docker, is_yaml};
+use super::files_around::is_yaml;
 use super::given_paths::{given_paths, is_given};
 use super::job_code::{JobCode, constant_directory, runs_in_editor};
 use super::project_files::ProjectFiles;

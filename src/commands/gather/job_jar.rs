@@ -2,10 +2,11 @@
 
 use super::containers::{DescribedContainer, read_text};
 use super::exercise::may_be_exercise;
-use super::files_around::{any_file_around, is_yaml, may_be_overridden};
+use super::files_around::{any_file_around, is_yaml};
 use super::job_builds::{JobBuild, JobBuilds, SourceFile};
 use super::job_code::JobCode;
 use super::job_directory::project_of;
+use super::merged_compose::may_be_overridden;
 use super::project_files::repository_root;
 use crate::config::dockerfile::BuiltImage;
 use crate::config::manifest::{

@@ -2,7 +2,7 @@
 
 use super::containers::{normalized, read_text};
 use super::copy_source::is_build_output;
-use super::files_around::{is_in_submodule, is_never_created};
+use super::created_paths::{is_in_submodule, is_never_created};
 use super::project_files::is_tracked;
 use super::repository_lines::may_have_line;
 use crate::config::manifest::{contains_any, file_name};

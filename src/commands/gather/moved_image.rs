@@ -1,7 +1,8 @@
 //! Decides whether a compose file really pulls an image that Bitnami or MinIO has removed.
 
 use super::built_service::may_set_variable;
-use super::files_around::{is_yaml, may_be_overridden};
+use super::files_around::is_yaml;
+use super::merged_compose::may_be_overridden;
 use super::project_files::{ProjectFiles, root_above};
 use super::small_file::read_text;
 use super::unbuilt_image::may_provide_image_of;

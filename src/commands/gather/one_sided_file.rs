@@ -2,7 +2,7 @@
 //! them.
 
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::files_around::may_be_overridden;
+use super::merged_compose::may_be_overridden;
 use crate::config::manifest::{ContainerFault, DerivedImage, FaultKind, turns_on_ha};
 use crate::config::{Config, Entry};
 use crate::flink::options::{CHECKPOINTS, HA_MODE, HA_MODE_OLD, INTERVAL};

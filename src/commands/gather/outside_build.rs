@@ -2,8 +2,9 @@
 //! outside of the compose file: with `docker build -t NAME`, for example.
 
 use super::cache::Cache;
-use super::files_around::{is_script, is_yaml, may_be_overridden, may_replace_flink_image};
+use super::files_around::{is_script, is_yaml, may_replace_flink_image};
 use super::image_source::ProjectImages;
+use super::merged_compose::may_be_overridden;
 use super::plain_path::path_from;
 use super::project_files::{ProjectFiles, root_above};
 use super::skipped_searches::take_at_most;

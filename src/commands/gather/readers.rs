@@ -4,7 +4,7 @@ use super::containers::{
     CONFIG_NAMES, DescribedContainer, MISSPELT_NAME, MountedFile, around, config_names,
 };
 use super::embedded_version::{LATEST_IMAGE, NAME_A_VERSION};
-use super::files_around::{may_be_overridden, may_get_more_services};
+use super::merged_compose::{may_be_overridden, may_get_more_services};
 use super::mount_advice::{how_to_rename_text, how_to_use_text};
 use super::one_sided_file::one_sided_option;
 use super::s3_server::s3_fault;

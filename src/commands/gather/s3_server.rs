@@ -1,7 +1,7 @@
 //! Finds services of a compose file that lack an option for MinIO, or have a wrong one.
 
 use super::containers::{DescribedContainer, read_text};
-use super::files_around::may_get_more_services;
+use super::merged_compose::may_get_more_services;
 use crate::config::manifest::{
     ContainerFault, DIRECTORY_OPTIONS, DerivedImage, FaultKind, HA_DIRECTORY, MinioServer, S3Fault,
     contains_any,

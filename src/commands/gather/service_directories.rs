@@ -1,10 +1,9 @@
 //! Compares the local directories in a configuration with the volumes of the services that get it.
 
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::files_around::{
-    any_file_around, changes_permissions, is_created_by_docker, is_yaml, may_be_overridden,
-    may_get_more_services,
-};
+use super::created_paths::{changes_permissions, is_created_by_docker};
+use super::files_around::{any_file_around, is_yaml};
+use super::merged_compose::{may_be_overridden, may_get_more_services};
 use crate::config::dockerfile::GivenFile;
 use crate::config::manifest::{
     ContainerFault, DIRECTORY_OPTIONS, FaultKind, HA_DIRECTORY, LOCAL_DIRECTORIES, Role,

@@ -2,8 +2,9 @@
 //! `tests/oracle/table_storage.rs` checks each mistake on a real cluster.
 
 use super::containers::{DescribedContainer, read_text};
-use super::files_around::{has_extension, may_be_overridden};
+use super::files_around::has_extension;
 use super::job_placement::JobPlacement;
+use super::merged_compose::may_be_overridden;
 use super::project_files::{ProjectFiles, skip_for_submodules};
 use super::repository_lines::joined_text;
 use crate::config::manifest::{

@@ -3,7 +3,8 @@
 use super::cache::Cache;
 use super::containers::{DescribedContainer, read_text};
 use super::copy_source::{is_plain_source, is_written_file, path_in_context};
-use super::files_around::{has_extension, is_template_of, is_yaml};
+use super::created_paths::is_template_of;
+use super::files_around::{has_extension, is_yaml};
 use super::jar_sources::may_fetch_jars;
 use super::job_code::is_build_file;
 use super::missing_paths::exists_from_root;

@@ -1,8 +1,8 @@
 //! Finds the name of a JobManager in a mounted file that no service of the compose file has.
 
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::files_around::may_get_more_services;
 use super::included_files::IncludingFile;
+use super::merged_compose::may_get_more_services;
 use crate::config::manifest::{ContainerFault, FaultKind, Role, contains_any, turns_on_ha};
 use crate::config::{Config, Entry};
 use crate::io::Bounds;

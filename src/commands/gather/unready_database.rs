@@ -3,7 +3,7 @@
 
 use super::containers::{DescribedContainer, read_text};
 use super::database_settings::DatabaseSettings;
-use super::files_around::may_be_overridden;
+use super::merged_compose::may_be_overridden;
 use super::project_files::skip_for_submodules;
 use crate::config::manifest::{
     ComposeDatabase, DatabaseKind, DatabaseMistake, JobFault, LAST_OLD_CDC, contains_any,

@@ -1,0 +1,196 @@
+//! Finds out whether Docker Compose reads a file together with others, which can change its services.
+
+use super::cache::Cache;
+use super::files_around::{
+    MOST_FILES, any_file_around, files_around, files_in, is_script, is_yaml,
+};
+use super::project_files::{ProjectFiles, root_above};
+use super::small_file::read_text;
+use crate::config::manifest::{contains_any, read_services};
+use crate::io::Bounds;
+use std::cell::LazyCell;
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+
+/// True if Docker Compose may read the file together with another one, which can add names and
+/// networks.
+pub(super) fn may_get_more_services(path: &Path, bounds: &Bounds) -> bool {
+    is_merged_by(path, bounds, |text| {
+        has_key(text, &["include:", "extends:"])
+    })
+}
+
+/// True if another file can change the services of a compose file. A plain `include` leaves them as
+/// they are.
+pub(super) fn may_be_overridden(path: &Path, bounds: &Bounds) -> bool {
+    let has_namesakes = LazyCell::new(|| shares_service_names(path, bounds));
+    is_merged_by(path, bounds, |text| {
+        let has_long_form = || has_key(text, &["- path:", "path:", "project_directory:"]);
+        has_key(text, &["extends:"])
+            || has_key(text, &["include:"]) && (has_long_form() || *has_namesakes)
+    })
+}
+
+/// True if a line begins with one of the keys. A sentence of a page can end with these words, too.
+fn has_key(text: &str, keys: &[&str]) -> bool {
+    let mut lines = text.lines().map(str::trim_start);
+    lines.any(|line| keys.iter().any(|key| line.starts_with(key)))
+}
+
+/// True if a file around a compose file has a service with the name of one of its own.
+fn shares_service_names(path: &Path, bounds: &Bounds) -> bool {
+    static KNOWN: Cache<PathBuf, HashSet<String>> = Cache::new();
+
+    let names_in = |path: PathBuf, text: &str| {
+        KNOWN.get(path, || {
+            let services = text.contains("services:").then(|| read_services(text));
+            services
+                .into_iter()
+                .flatten()
+                .map(|service| service.name)
+                .collect()
+        })
+    };
+    let own = names_in(path.to_owned(), &read_text(path).unwrap_or_default());
+
+    let mut others = files_around(path, bounds, |other| other != path && is_yaml(other));
+    others.any(|(other, text)| !names_in(other, &text).is_disjoint(&own))
+}
+
+/// True if an override file or a command with several files can be merged with a compose file.
+/// Another file that names it counts, too, if `uses_named_files` accepts the text of that file.
+fn is_merged_by(path: &Path, bounds: &Bounds, uses_named_files: impl Fn(&str) -> bool) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let is_override = |other: &Path| {
+        let other_name = other.file_name().unwrap_or_default().to_string_lossy();
+        other.parent() == path.parent() && other_name.contains("compose.override")
+    };
+    let merges_it = |text: &str| {
+        let joined = text.replace("\\\n", " ");
+        let mut lines = joined.lines().filter(|line| line.contains(&*name));
+        text.contains(&*name) && (uses_named_files(text) || lines.any(names_several_files))
+    };
+    let can_merge = |other: &Path| {
+        other != path && (is_yaml(other) || is_script(other) || other.ends_with(".env"))
+    };
+    name.contains("override")
+        || any_file_around(path, bounds, is_override, |_| true)
+        || any_file_around(path, bounds, can_merge, merges_it)
+        || !merged_from_root(path, bounds).is_empty()
+}
+
+/// The files that a script or a page in the root of the repository gives to Docker Compose with `-f`,
+/// together with a compose file from a directory below.
+pub(super) fn merged_from_root(path: &Path, bounds: &Bounds) -> Vec<PathBuf> {
+    let Some(root) = root_above(path, bounds).filter(|root| path.parent() != Some(root)) else {
+        return Vec::new();
+    };
+    let relative = path.strip_prefix(root).unwrap_or(path).to_string_lossy();
+
+    let scripts = files_in([root].into_iter(), bounds, is_script);
+    let mut others = Vec::new();
+    for (_, text) in scripts.filter(|(_, text)| text.contains(&*relative)) {
+        let joined = text.replace("\\\n", " ");
+        let commands = joined.split(['\n', ';', '&', '|', '`']);
+        for names in commands.map(files_of_compose_command) {
+            if names.contains(&&*relative) {
+                let names = names.into_iter().filter(|name| *name != relative);
+                others.extend(names.map(|name| root.join(name)));
+            }
+        }
+    }
+    others.truncate(MOST_FILES);
+    others
+}
+
+/// `a.yaml` and `b.yaml` for `docker compose -f ./a.yaml -f b.yaml up`.
+fn files_of_compose_command(command: &str) -> Vec<&str> {
+    let words: Vec<&str> = command.split_whitespace().collect();
+    let flags = words
+        .windows(2)
+        .filter(|pair| ["-f", "--file"].contains(&pair[0]));
+    let names = flags.map(|pair| {
+        pair[1]
+            .trim_matches(['"', '\'', ')'])
+            .trim_start_matches("./")
+    });
+
+    let is_compose = command
+        .to_lowercase()
+        .split(" -")
+        .next()
+        .is_some_and(|program| program.contains("compose"));
+    names
+        .filter(|name| is_compose && is_yaml(Path::new(name)))
+        .collect()
+}
+
+/// True if a compose file beside a file, or in a directory above, has it in its `include`.
+pub(super) fn is_included_from_above(path: &Path, bounds: &Bounds) -> bool {
+    const MOST_LEVELS: usize = 6;
+
+    let levels = bounds.levels(path.parent().unwrap_or(path));
+    levels.take(MOST_LEVELS).any(|level| {
+        let relative = path.strip_prefix(level).unwrap_or(path).to_string_lossy();
+        // A name without a directory is also the end of other paths.
+        let names_it = |line: &str| {
+            let mut words = line.split([' ', '"', '\'', ',', '[', ']']);
+            relative.contains('/') && line.contains(&*relative)
+                || words.any(|word| word.trim_start_matches("./") == relative)
+        };
+        let includes_it = |text: String| {
+            let mut lines = text
+                .lines()
+                .skip_while(|line| !line.starts_with("include:"))
+                .take_while(|line| {
+                    line.starts_with("include:")
+                        || !line.starts_with(|c: char| c.is_alphabetic() || c == '.')
+                });
+            lines.any(|line| names_it(line) && !line.trim_start().starts_with('#'))
+        };
+
+        let files = ProjectFiles::directly_in(level).files;
+        files
+            .iter()
+            .filter(|other| is_yaml(other))
+            .take(MOST_FILES)
+            .filter_map(|other| read_text(other))
+            .any(includes_it)
+    })
+}
+
+/// True for a line that gives several files to Docker Compose. A link in Markdown has two names, too.
+fn names_several_files(line: &str) -> bool {
+    const MERGING_WORDS: [&str; 9] = [
+        "`-f", "`pwd", "combin", "extend", "merg", "on top", "overlay", "overrid", "together",
+    ];
+
+    let is_link = line.contains("](") && !contains_any(line, &["-f ", "--file", "COMPOSE_FILE"]);
+    // A line can name one file twice, as in `test -f compose.yaml || echo compose.yaml is missing`.
+    let has_two_names = |text: &str| {
+        let words = text.split([' ', '\t', '"', '\'', ':', ';', ',', '=']);
+        let paths = words.filter(|word| contains_any(word, &[".yml", ".yaml"]));
+        let mut names = paths.map(|path| path.trim_start_matches("./"));
+        names.next().is_some_and(|first| {
+            first.matches(".yml").count() + first.matches(".yaml").count() > 1
+                || names.any(|other| other != first)
+        })
+    };
+
+    // A sentence can name alternatives, and a line can have two commands with one file each.
+    let mut parts = line.split('`').flat_map(|part| part.split("&&"));
+    let is_about_merging = contains_any(&line.to_lowercase(), &MERGING_WORDS);
+    !is_link && has_two_names(line) && (is_about_merging || parts.any(has_two_names))
+}
+
+/// True if a script or a page starts a compose file without others.
+pub(super) fn is_used_alone(path: &Path, bounds: &Bounds) -> bool {
+    any_file_around(path, bounds, is_script, |text| starts_alone(text, path))
+        && !may_get_more_services(path, bounds)
+}
+
+/// True if a text has `compose -f FILE up` for this compose file.
+pub(super) fn starts_alone(text: &str, path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    text.contains(&format!("compose -f {name} up"))
+}
