@@ -1,7 +1,7 @@
 //! Jobs for Flink CDC, Iceberg and Paimon, and logins to Kafka. `tests/oracle/databases.rs` runs them.
 
 use crate::plain_pods::findings;
-use crate::setup_faults::assert_finding;
+use crate::setup_faults::{assert_finding, cluster};
 
 const SERVICES: &str = "services:
   boss: {build: ., command: jobmanager, environment: [JOB_MANAGER_RPC_ADDRESS=boss]}
@@ -340,5 +340,62 @@ fn the_connector_for_sql_has_renamed_the_logins_of_kafka() {
             other,
         ];
         assert_finding("MA034", &files, expected);
+    }
+}
+
+#[test]
+fn debezium_sends_a_schema() {
+    const SQL: &str = "CREATE TABLE orders (id INT) WITH ('connector' = 'kafka', 'topic' = 'a.shop.orders',\n\
+        'scan.startup.mode' = 'earliest-offset', 'format' = 'debezium-json');\nSELECT * FROM orders;";
+    const CONNECTOR: &str = "\"topic.prefix\": \"a\",\n";
+
+    let text = cluster("") + "  connect:\n    image: quay.io/debezium/connect:3.0\n";
+    let check = |sql: &str, settings: &str, expected| {
+        let files = [
+            ("compose.yaml", text.as_str()),
+            ("a.sql", sql),
+            ("a.json", settings),
+        ];
+        assert_finding("MA034", &files, expected);
+    };
+    check(SQL, CONNECTOR, "the table orders in a.sql expects none");
+    check(SQL, "\"topic.prefix\": \"other\"", "");
+
+    for setting in [
+        "\"value.converter.schemas.enable\": false",
+        "\"value.converter\": \"io.confluent.connect.avro.AvroConverter\"",
+    ] {
+        check(SQL, &[CONNECTOR, setting].concat(), "");
+    }
+    for (old, new) in [
+        ("-json'", "-json', 'debezium-json.schema-include' = 'true'"),
+        ("a.shop.orders", "orders"),
+        ("SELECT * FROM orders", "INSERT INTO orders VALUES (1)"),
+    ] {
+        check(&SQL.replace(old, new), CONNECTOR, "");
+    }
+}
+
+#[test]
+fn postgres_18_refuses_the_old_directory_for_data() {
+    const OLD: &str = "volumes: ['./db:/var/lib/postgresql/data']";
+    const REFUSED: &str = "PostgreSQL 18 and later refuse";
+
+    for (image, fields, expected) in [
+        ("postgres", OLD, REFUSED),
+        ("postgres:18.1-alpine", OLD, REFUSED),
+        (
+            "postgres:alpine",
+            &format!("{OLD}, command: [postgres, -c, a=b]"),
+            REFUSED,
+        ),
+        ("postgres:17", OLD, ""),
+        ("postgres:latest@sha256:0a", OLD, ""),
+        ("postgres", "volumes: ['./db:/var/lib/postgresql']", ""),
+        ("postgres", &format!("{OLD}, environment: [PGDATA=/a]"), ""),
+        ("postgres", &format!("{OLD}, command: pg_basebackup"), ""),
+    ] {
+        let text = cluster("") + &format!("  db: {{image: '{image}', {fields}}}\n");
+        assert_finding("MA037", &[("compose.yaml", &text)], expected);
     }
 }

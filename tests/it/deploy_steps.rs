@@ -3,6 +3,7 @@
 use crate::given_files::compose;
 use crate::missing_parts::deployment;
 use crate::plain_pods::findings;
+use crate::setup_faults::assert_finding;
 
 #[test]
 fn a_script_can_replace_a_placeholder() {
@@ -370,5 +371,56 @@ fn the_cluster_of_a_client_can_have_the_directory() {
         let config = format!("execution.checkpointing.interval: 1 min\n{lines}\n");
         let found = findings(&[("flink-conf.yaml", &config)]);
         assert_eq!(found.contains("CP001"), is_reported, "{lines}: {found}");
+    }
+}
+
+#[test]
+fn a_program_chooses_the_upgrade_mode() {
+    const DEPLOYMENT: &str = "\
+apiVersion: flink.apache.org/v1beta1
+kind: FlinkDeployment
+metadata: {name: orders}
+spec:
+  image: registry.example/orders:1
+  flinkVersion: v1_20
+  flinkConfiguration:
+    high-availability.type: kubernetes
+    high-availability.storageDir: s3://flink/ha
+    execution.checkpointing.interval: 1 min
+    execution.checkpointing.dir: s3://flink/checkpoints
+  job: {jarURI: 'local:///orders.jar', upgradeMode: stateless}
+";
+    const REPORTED: &str = "without its state";
+
+    for (name, line, expected) in [
+        ("release.py", "job['upgradeMode'] = 'savepoint'", ""),
+        (
+            "up.sh",
+            "yq -i '.spec.job.upgradeMode = \"last-state\"' a.yaml",
+            "",
+        ),
+        ("release.py", "job['upgradeMode'] = 'stateless'", REPORTED),
+        (
+            "latest.sh",
+            "helm install --set job.upgradeMode=savepoint",
+            "",
+        ),
+        (
+            "up.sh",
+            "yq -i '.job.upgradeMode = \"savepoint\"' b.yaml",
+            REPORTED,
+        ),
+        (
+            "up.sh",
+            "[ $(yq .job.upgradeMode a.yaml) = savepoint ]",
+            REPORTED,
+        ),
+        (
+            "check.py",
+            "assert job['upgradeMode'] == 'savepoint'",
+            REPORTED,
+        ),
+    ] {
+        assert_finding("HA027", &[("a.yaml", DEPLOYMENT), (name, line)], expected);
     }
 }

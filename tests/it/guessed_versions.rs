@@ -101,3 +101,20 @@ fn a_range_in_a_page_is_not_the_version_of_the_project() {
         assert_finding("MA033", &files, expected);
     }
 }
+
+#[test]
+fn jobs_that_were_not_checked_have_no_fault() {
+    const JOB: &str = "from pyflink.table import TableEnvironment\n";
+
+    let files = [
+        ("a.py", JOB),
+        ("b.py", JOB),
+        ("requirements.txt", "apache-flink==1.11.3\n"),
+    ];
+    let directory = repository(&[&files[..], &[(".git/HEAD", "")]].concat());
+    let run = fctl(["validate", "--recursive", "."])
+        .dir(directory.path())
+        .run();
+    let line = "info [MA032] the imports and calls were not checked";
+    assert!(run.stdout.contains(line), "{run:#?}");
+}

@@ -1,6 +1,7 @@
 //! Names of hosts that Flink cannot call (XF009). The oracle test of the same name proves them.
 
 use crate::field_samples::severities;
+use crate::given_files::compose;
 use crate::plain_pods::findings;
 use crate::setup_faults::assert_finding;
 
@@ -56,5 +57,30 @@ fn the_help_proposes_no_name_with_an_underscore() {
     ] {
         let files = [("compose.yaml", &*cluster(variable))];
         assert_finding("XF009", &files, "replace `_` by `-`");
+    }
+}
+
+#[test]
+fn one_task_manager_calls_another_address_than_the_rest() {
+    let worker = |name: &str, address: &str| {
+        format!(
+            "  {name}:\n    image: flink:1.20.1\n    command: taskmanager\n    \
+             environment: [JOB_MANAGER_RPC_ADDRESS={address}]\n"
+        )
+    };
+
+    for (own, called, expected) in [
+        (
+            "192.0.2.7",
+            "192.0.2.7",
+            "write `192.0.2.7`, as in the other",
+        ),
+        ("192.0.2.7", "boss", "write `boss`"),
+        ("flink-leader", "flink-leader", "write `boss`"),
+    ] {
+        let variable = format!("    environment: [JOB_MANAGER_RPC_ADDRESS={own}]\n");
+        let rest = [variable, worker("one", called), worker("two", "boss")].concat();
+        let text = compose("flink:1.20.1", &rest);
+        assert_finding("XF009", &[("compose.yaml", &text)], expected);
     }
 }

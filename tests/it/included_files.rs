@@ -289,3 +289,52 @@ fn project_directory_moves_the_paths_of_further_files() {
         assert_finding("MA020", &files, expected);
     }
 }
+
+#[test]
+fn a_script_in_the_root_merges_a_file_from_far_below() {
+    let part = crate::setup_faults::cluster("depends_on: [postgres]");
+    let up = "docker compose -f compose.yaml -f labs/one/stream.yaml up";
+
+    for (service, script, expected) in [
+        ("postgres", up, ""),
+        (
+            "postgres",
+            "yamllint compose.yaml labs/one/stream.yaml",
+            "uses the service postgres",
+        ),
+        (
+            "postgres",
+            "docker compose -f labs/one/stream.yaml up; kubectl apply -f compose.yaml",
+            "uses the service postgres",
+        ),
+        ("mysql", up, "uses the service postgres"),
+        ("postgres", "docker compose up", "uses the service postgres"),
+    ] {
+        let base = format!("services:\n  {service}: {{image: '{service}:8'}}\n");
+        let files = [
+            ("compose.yaml", base.as_str()),
+            ("labs/one/stream.yaml", &part),
+            ("up.sh", script),
+        ];
+        assert_finding("MA020", &files, expected);
+    }
+}
+
+#[test]
+fn a_line_that_names_one_file_twice_merges_nothing() {
+    let text = crate::setup_faults::cluster("ports: ['8081;8081']");
+    for (line, expected) in [
+        (
+            "test -f compose.yaml || echo compose.yaml is missing",
+            "`ports` is not valid",
+        ),
+        ("docker compose -f compose.yaml -f prod.yaml up", ""),
+        ("COMPOSE_FILE=compose.yaml:prod.yaml", ""),
+    ] {
+        assert_finding(
+            "MA020",
+            &[("compose.yaml", &text), ("up.sh", line)],
+            expected,
+        );
+    }
+}

@@ -2,6 +2,7 @@
 
 use crate::given_files::{repository, validate};
 use crate::hidden_faults::GIT;
+use crate::setup_faults::assert_finding;
 use expect_test::expect;
 
 const JOB: (&str, &str) = (
@@ -441,4 +442,23 @@ fn a_missing_connector_is_a_finding_of_its_own() {
         )),
         ""
     );
+}
+
+#[test]
+fn an_image_that_does_not_exist_has_no_java() {
+    const POM: &str = "<project><artifactId>orders</artifactId><properties>\
+        <maven.compiler.target>11</maven.compiler.target></properties><dependencies><dependency>\
+        <groupId>org.apache.flink</groupId></dependency></dependencies></project>";
+    const JOB: &str = "import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;\n\
+        class Orders { public static void main(String[] a) { StreamExecutionEnvironment.getExecutionEnvironment(); } }";
+
+    for (release, expected) in [("1.20.1", "has Java 8"), ("2.2.1", "")] {
+        let text = crate::setup_faults::cluster("").replace("1.20.1", &format!("{release}-java8"));
+        let files = [
+            ("compose.yaml", text.as_str()),
+            ("pom.xml", POM),
+            ("src/main/java/Orders.java", JOB),
+        ];
+        assert_finding("MA026", &files, expected);
+    }
 }

@@ -3,6 +3,7 @@
 
 use crate::complete_help::help;
 use crate::hidden_faults::cluster;
+use crate::setup_faults::assert_finding;
 use expect_test::expect;
 
 const KAFKA: &str =
@@ -308,5 +309,40 @@ fn a_table_needs_a_first_offset() {
         ),
     ] {
         assert_eq!(help_with(version, options, query), "", "{options} {query}");
+    }
+}
+
+#[test]
+fn a_function_of_the_job_reads_the_variable_for_kafka() {
+    const KAFKA: &str = "  kafka:\n    image: apache/kafka:3.9.0\n    environment:\n      \
+        KAFKA_LISTENERS: PLAINTEXT://:9092\n      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092\n";
+    const SUBMIT: &str = "docker compose exec boss flink run -c Orders /tmp/orders.jar";
+
+    for function in ["env", "envOrDefault", "getEnv", "getEnvOrDefault"] {
+        let job = format!(
+            "import org.apache.flink.connector.kafka.source.KafkaSource;\n\
+             class Orders {{ public static void main(String[] a) {{\n\
+             StreamExecutionEnvironment.getExecutionEnvironment();\n\
+             String brokers = {function}(\"KAFKA_BROKERS\", \"localhost:9092\");\n\
+             KafkaSource.builder().setBootstrapServers(brokers); }}\n\
+             static String {function}(String name, String other) {{ return System.getenv(name); }} }}"
+        );
+        let with_prefix = job.replace("getenv(name)", "getenv(PREFIX + name)");
+
+        for (job, variable, expected) in [
+            (&job, "OTHER", "localhost:9092"),
+            (&job, "KAFKA_BROKERS", ""),
+            (&with_prefix, "OTHER", ""),
+        ] {
+            let text =
+                crate::setup_faults::cluster(&format!("environment: [{variable}=kafka:9092]"))
+                    + KAFKA;
+            let files = [
+                ("compose.yaml", text.as_str()),
+                ("Orders.java", job),
+                ("up.sh", SUBMIT),
+            ];
+            assert_finding("MA028", &files, expected);
+        }
     }
 }

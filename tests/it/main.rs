@@ -149,8 +149,6 @@ mod restricted_services;
 mod rooms;
 mod root_commands;
 mod rules;
-mod sample_findings;
-mod sample_misses;
 mod scala_suffix;
 mod scenario_ranges;
 mod scenarios;

@@ -3,6 +3,7 @@
 use crate::given_files::{problems, repository, validate};
 use crate::hidden_faults::in_compose;
 use crate::plain_pods::findings;
+use crate::setup_faults::{assert_finding, cluster};
 use expect_test::expect;
 
 const COMPOSE: &str = "\
@@ -273,5 +274,89 @@ fn iceberg_has_no_jar_for_a_later_flink() {
         );
         let found = findings(&[("Dockerfile", &dockerfile)]);
         assert_eq!(found.contains("use Iceberg 1.7.0"), is_reported, "{found}");
+    }
+}
+
+#[test]
+fn jdbc_has_no_dialect_for_clickhouse() {
+    const DOWNLOAD: &str = "wget https://repo.example/flink-connector-jdbc/3.3.0-1.20/flink-connector-jdbc-3.3.0-1.20.jar\n";
+
+    for (scheme, script, expected) in [
+        ("clickhouse", DOWNLOAD, "has no dialect"),
+        ("mysql", DOWNLOAD, ""),
+        (
+            "clickhouse",
+            "cp own/flink-connector-jdbc-3.3.0.jar lib",
+            "",
+        ),
+        (
+            "clickhouse",
+            &format!("{DOWNLOAD}cp flink-connector-jdbc-clickhouse.jar lib"),
+            "",
+        ),
+    ] {
+        let sql = format!(
+            "CREATE TABLE a (id INT) WITH ('connector' = 'kafka');\n\
+             CREATE TABLE b (id INT) WITH ('connector' = 'jdbc', 'url' = 'jdbc:{scheme}://db/shop');\n\
+             INSERT INTO b SELECT * FROM a;"
+        );
+        let text = cluster("");
+        let files = [
+            ("compose.yaml", text.as_str()),
+            ("a.sql", &sql),
+            ("jars.sh", script),
+        ];
+        assert_finding("MA025", &files, expected);
+    }
+}
+
+#[test]
+fn a_mounted_job_can_be_outside_of_the_project() {
+    const SQL: &str = "CREATE TABLE a (id INT) WITH ('connector' = 'kafka');\n\
+        CREATE TABLE b (id INT) WITH ('connector' = 'jdbc', 'url' = 'jdbc:ch://db/shop');\n\
+        INSERT INTO b SELECT * FROM a;";
+
+    for (source, expected) in [("../jobs/a.sql", "has no dialect"), ("../jobs", "")] {
+        let text = cluster(&format!("volumes: ['{source}:/a.sql']"));
+        let files = [
+            ("demo/compose.yaml", text.as_str()),
+            ("jobs/a.sql", SQL),
+            (
+                "jars.sh",
+                "wget https://repo.example/flink-connector-jdbc/3.3.0-1.20/a.jar flink-connector-kafka.jar",
+            ),
+        ];
+        assert_finding("MA025", &files, expected);
+    }
+}
+
+#[test]
+fn the_client_of_hadoop_has_two_jars() {
+    const MISSING: &str = "hadoop-client-api and hadoop-client-runtime";
+
+    for (jars, expected) in [
+        (&["hadoop-client-runtime"][..], MISSING),
+        (&["hadoop-client-api"], MISSING),
+        (&["hadoop-client"], MISSING),
+        (&["hadoop-client-api", "hadoop-client-runtime"], ""),
+        (&["hadoop-client-$part"], ""),
+    ] {
+        let names = ["paimon-flink-1.20"].iter().chain(jars);
+        let steps =
+            names.flat_map(|jar| ["RUN wget -P lib https://repo.example/", jar, "-3.4.2.jar\n"]);
+        let dockerfile = format!(
+            "FROM flink:1.20.1\nCOPY a.sql /jobs/\n{}",
+            steps.collect::<String>()
+        );
+        let text = cluster("").replace("image: flink:1.20.1", "build: .");
+        let files = [
+            ("compose.yaml", text.as_str()),
+            ("Dockerfile", &dockerfile),
+            (
+                "a.sql",
+                "CREATE CATALOG a WITH ('type' = 'paimon', 'warehouse' = 'file:/a');",
+            ),
+        ];
+        assert_finding("MA025", &files, expected);
     }
 }

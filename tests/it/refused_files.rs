@@ -4,6 +4,7 @@
 use crate::field_samples::severities;
 use crate::given_files::{repository, validate};
 use crate::hidden_faults::{GIT, cluster, in_compose, with_options};
+use crate::plain_pods::findings;
 use crate::support::fctl;
 use serde_json::Value;
 
@@ -411,4 +412,11 @@ fn the_undeclared_variable_is_marked() {
         finding["message"],
         "the template does not declare `$a`: Helm refuses the chart"
     );
+}
+
+#[test]
+fn an_empty_entry_of_ports_is_deleted() {
+    let text = crate::setup_faults::cluster("ports:\n      - '8081:8081'\n      -");
+    let found = findings(&[("compose.yaml", &text)]);
+    assert!(found.contains("delete this empty entry"), "{found}");
 }

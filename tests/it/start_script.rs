@@ -3,6 +3,7 @@
 //! The scripts are not part of this project. CONTRIBUTING.md says how to get them.
 //! The programs that the script calls are replaced by scripts that print their arguments.
 
+use crate::setup_faults::assert_finding;
 use crate::support::fctl;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
@@ -236,4 +237,23 @@ fn rules_of_service(release: &str, variable: &str, command: &str) -> Vec<String>
         .iter()
         .filter_map(|found| found["rule"].as_str());
     rules.map(str::to_owned).collect()
+}
+
+#[test]
+fn a_compose_file_has_no_config_map() {
+    const SERVICES: &str = "\
+x-flink: &flink
+  image: flink:1.20.1
+  environment:
+    FLINK_PROPERTIES: 'parallelism.default: 2'
+  volumes: ['./config.yaml:/opt/flink/conf/config.yaml:ro']
+services:
+  boss: {<<: *flink, command: jobmanager}
+  worker: {<<: *flink, command: taskmanager}
+";
+    let files = [
+        ("compose.yaml", SERVICES),
+        ("config.yaml", "jobmanager.rpc.address: boss\n"),
+    ];
+    assert_finding("XF006", &files, "mount it without `:ro`");
 }

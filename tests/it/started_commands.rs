@@ -1,8 +1,9 @@
 //! Commands that a service gets from its Dockerfile, or from a script of the project.
 
-use crate::given_files::{repository, validate};
+use crate::given_files::{compose, repository, validate};
 use crate::hidden_faults::{GIT, in_compose, with_options};
 use crate::idle_options::{assert_reported, assert_silent};
+use crate::setup_faults::assert_finding;
 use std::fs::Permissions;
 use std::os::unix::fs::PermissionsExt as _;
 
@@ -266,5 +267,33 @@ fn a_shell_cannot_call_the_sql_client_through_flink() {
         "jobmanager.sh start-foreground; flink sql-client",
     ] {
         assert_silent("wren.yaml", &job(script), "bin/sql-client.sh");
+    }
+}
+
+#[test]
+fn a_variable_with_the_savepoint_stands_behind_an_argument_of_the_job() {
+    const EXPORT: &str = "export SAVEPOINT=\"--fromSavepoint $path\"";
+    const LOST: &str = "move the variable SAVEPOINT before `-p`";
+
+    for (arguments, script, expected) in [
+        ("-p 12 ${SAVEPOINT:-}", EXPORT, LOST),
+        (
+            "-p 12 $SAVEPOINT",
+            "SAVEPOINT='-s /a' docker compose up",
+            LOST,
+        ),
+        ("${SAVEPOINT:-} -p 12", EXPORT, ""),
+        ("-p 12 $RESTORE", "export RESTORE='-s earliest'", ""),
+        ("${FLAGS} ${SAVEPOINT:-}", EXPORT, ""),
+        ("--input ${SAVEPOINT}", "export SAVEPOINT=/savepoints/a", ""),
+        ("-p 12 ${SAVEPOINT:-}", "OLD_SAVEPOINT='-s /a'", ""),
+    ] {
+        let command = format!("standalone-job --job-classname a.Orders {arguments}");
+        let text = compose("flink:1.20.1", "").replace("jobmanager", &command);
+        assert_finding(
+            "MA013",
+            &[("compose.yaml", &text), ("up.sh", script)],
+            expected,
+        );
     }
 }

@@ -3,6 +3,7 @@
 use crate::field_samples::severities;
 use crate::hidden_faults::{GIT, in_compose, with_options};
 use crate::missing_parts::{deployment, in_manifest, with_config_map};
+use crate::setup_faults::{assert_finding, cluster};
 
 const NONE: [&str; 0] = [];
 const WARNING: [&str; 1] = ["warning"];
@@ -427,4 +428,28 @@ fn a_service_can_repeat_the_working_directory_of_its_image() {
 
     assert_eq!(check("/jobs"), WARNING);
     assert_eq!(check("/other"), NONE);
+}
+
+#[test]
+fn the_class_stands_behind_the_jar() {
+    const IGNORED: &str = "write `--class` and the class in front of the jar";
+
+    for (arguments, code, expected) in [
+        ("/a.jar --class a.Orders", "", IGNORED),
+        ("--class a.Orders /a.jar", "", ""),
+        ("/a.jar -c a.Orders", "<mainClass>a.Orders</mainClass>", ""),
+        ("/a.jar -c a.Orders", "Class.forName(name)", ""),
+        ("-c a.Main /a.jar --class a.Orders", "", ""),
+        ("/a.jar -c orders.yaml", "", ""),
+        ("/a.jar --class a.Orders", "parameters.get(\"class\")", ""),
+    ] {
+        let script = format!("docker compose exec boss flink run {arguments}");
+        let text = cluster("");
+        let files = [
+            ("compose.yaml", text.as_str()),
+            ("up.sh", &script),
+            ("Main.java", code),
+        ];
+        assert_finding("MA026", &files, expected);
+    }
 }
