@@ -2,7 +2,8 @@
 
 pub use super::sql::QueryText;
 use super::sql::{
-    SqlStatement, SqlToken, flink_statements, public_passwords, syntax_faults, tokens, unread_table,
+    SqlStatement, SqlToken, flink_statements, public_passwords, syntax_faults, table_faults,
+    tokens, unread_table,
 };
 use super::{Version, pyflink};
 use crate::config::Span;
@@ -57,10 +58,19 @@ impl JobLanguage {
             .into_iter()
             .chain(unread)
             .map(|(place, fault)| ContainerFault::new(FaultKind::Sql(fault), place));
+        let of_tables = table_faults(text, &parts, &statements, versions)
+            .into_iter()
+            .map(|(place, fault)| ContainerFault::new(FaultKind::Table(fault), place));
         let passwords = public_passwords(&statements)
             .into_iter()
             .map(|(place, secret)| ContainerFault::new(FaultKind::SecretVariable(secret), place));
-        merge_same(of_python.chain(of_sql).chain(passwords).collect())
+        merge_same(
+            of_python
+                .chain(of_sql)
+                .chain(of_tables)
+                .chain(passwords)
+                .collect(),
+        )
     }
 
     /// The sorted places that a report hides. Of SQL, it shows only the names and signs in the

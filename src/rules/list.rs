@@ -146,6 +146,7 @@ pub static RULES: &[&Rule] = &[
     &super::ma041_unready_database::RULE,
     &super::ma042_unusable_table_storage::RULE,
     &super::ma043_failing_sql::RULE,
+    &super::ma044_refused_table::RULE,
     &super::rs001_disabled_restart::RULE,
     &super::rs002_implicit_strategy::RULE,
     &super::rs003_no_default_restart::RULE,

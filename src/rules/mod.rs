@@ -185,6 +185,7 @@ mod ma040_skipped_build;
 mod ma041_unready_database;
 mod ma042_unusable_table_storage;
 mod ma043_failing_sql;
+mod ma044_refused_table;
 mod merged_findings;
 mod misread;
 pub mod mitigations;

@@ -27,7 +27,11 @@ fn a_message_does_not_quote_an_argument_that_can_be_a_password() {
     const EXPORT: &str = "export SAVEPOINT='--fromSavepoint /a'";
 
     for first in ["h7Kq2", "-ph7Kq2", "-h7Kq2", "--h7Kq2", "bob:h7Kq2@db"] {
-        for lost in ["--fromSavepoint /a", "$SAVEPOINT", "-Dparallelism.default:h7Kq2"] {
+        for lost in [
+            "--fromSavepoint /a",
+            "$SAVEPOINT",
+            "-Dparallelism.default:h7Kq2",
+        ] {
             let text = format!(
                 "services:\n  job:\n    image: flink:1.20.1\n    command: standalone-job -j a.B {first} {lost}\n"
             );

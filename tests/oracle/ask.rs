@@ -125,7 +125,18 @@ pub(crate) fn lines(program: &str, release: &str, lines: &[String]) -> Vec<Strin
 
 /// The same with any class path.
 pub(crate) fn lines_with(program: &str, path: &str, lines: &[String]) -> Vec<String> {
+    lines_with_flags(program, path, &[], lines)
+}
+
+/// As [`lines_with`], with further flags for the JVM.
+pub(crate) fn lines_with_flags(
+    program: &str,
+    path: &str,
+    flags: &[String],
+    lines: &[String],
+) -> Vec<String> {
     let mut child = Command::new("java")
+        .args(flags)
         .args(["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"])
         .args(["-Dorg.apache.logging.log4j.level=OFF", "-cp"])
         .arg(format!("{}:{path}", classes().display()))

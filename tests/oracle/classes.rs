@@ -48,6 +48,7 @@ pub(crate) fn classes() -> &'static Path {
                     "Parses",
                     "Plans",
                     "Writes",
+                    "Tables",
                     "Envelopes",
                     "Streams",
                     "JobJars",

@@ -58,8 +58,11 @@ mod s3;
 mod shipped;
 mod sql;
 mod sql_client;
+mod sql_tables;
 mod start_table;
 mod starts;
+#[path = "../it/table_cases.rs"]
+mod table_cases;
 mod table_storage;
 mod tmp_directories;
 mod typed;

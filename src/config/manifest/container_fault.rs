@@ -7,7 +7,7 @@ use super::job_fault::{EarlyTimeout, JobCheck, JobFault, JobNeed, Library};
 use super::probe::ClosedPort;
 use super::python_fault::PythonFault;
 use super::secret_variable::SecretVariable;
-use super::sql_fault::SqlFault;
+use super::sql_fault::{SqlFault, TableFault};
 use super::submission::JobClient;
 use super::wait_fault::{HealthCheck, WaitFailure, Waiter};
 use super::workload_fault::{AddressMistake, WorkloadFault};
@@ -69,6 +69,7 @@ pub enum FaultKind {
     /// The file is a job for PyFlink, and has a mistake.
     Python(PythonFault),
     Sql(SqlFault),
+    Table(TableFault),
     /// A service mounts the jar `source` and `others` more, which the repository does not have.
     MissingJar {
         source: String,

@@ -14,3 +14,27 @@ pub enum SqlFault {
     /// The brackets or quotes of a table are not paired.
     UnreadTable,
 }
+
+/// Why Flink cannot use a table whose statement it can parse.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum TableFault {
+    /// The table cannot have the option `key`. `meant` is `None` if no option replaces it.
+    UnsupportedOption { key: String, meant: Option<String> },
+    /// The option `key` has a value that is nearly `meant`.
+    WrongValue { key: String, meant: &'static str },
+    /// The table needs this option. With `cause`, it only needs it because of that other option.
+    MissingOption {
+        key: &'static str,
+        cause: Option<&'static str>,
+    },
+    /// The table needs this option, and has one that is nearly called so.
+    MisspeltOption { key: &'static str },
+    /// `ignore-parse-errors` and `fail-on-missing-field` are both true.
+    ContraryOptions,
+    /// A primary key lacks `NOT ENFORCED`.
+    EnforcedKey,
+    /// A table for `kafka` has a primary key, and a format without updates.
+    KeyWithoutUpdates,
+    /// A table for `upsert-kafka` has no primary key.
+    MissingKey,
+}

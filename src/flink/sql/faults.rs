@@ -9,7 +9,7 @@ use crate::config::manifest::SqlFault;
 use crate::flink::Version;
 
 /// A report marks at most this many places for each kind of mistake.
-const MOST_PLACES: usize = 50;
+pub(super) const MOST_PLACES: usize = 50;
 
 const TYPES: &str = "bigint binary boolean bytes char date decimal double float int integer map numeric row smallint \
     string time timestamp timestamp_ltz tinyint varbinary varchar";

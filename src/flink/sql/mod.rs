@@ -7,10 +7,13 @@ mod faults;
 mod passwords;
 mod reserved;
 mod statements;
+mod table_faults;
+mod table_options;
 mod tokens;
 
 pub(super) use faults::syntax_faults;
 pub(super) use passwords::public_passwords;
 pub use statements::QueryText;
 pub(super) use statements::{SqlStatement, flink_statements, unread_table};
+pub(super) use table_faults::table_faults;
 pub(super) use tokens::{SqlToken, tokens};

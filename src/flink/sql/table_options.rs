@@ -1,0 +1,227 @@
+//! Finds the option that a wrong key of a table means. Vendors and new releases add options, so a key
+//! is only wrong if it is a known one in another spelling or at the wrong place.
+
+use super::statements::SqlStatement;
+use super::tokens::SqlToken;
+use crate::config::Span;
+use strsim::osa_distance;
+
+/// Each line has a connector or a format, and some of the keys that its oldest or newest release has.
+/// `tests/run kafka` compares the file with the jars.
+const KNOWN_KEYS: &str = include_str!("table_options.tsv");
+
+/// The connectors whose options fctl checks.
+const CONNECTORS: [&str; 3] = ["jdbc", "kafka", "upsert-kafka"];
+
+/// Each option that names a format, with the text in front of that format's own options.
+const FORMAT_KEYS: [(&str, &str); 3] = [
+    ("value.format", "value."),
+    ("format", ""),
+    ("key.format", "key."),
+];
+
+/// How settings of Kafka's own client begin. A table passes them on only behind `properties.`.
+const CLIENT_SETTINGS: [&str; 9] = [
+    "auto.offset.reset",
+    "bootstrap.servers",
+    "client.id",
+    "group.id",
+    "isolation.level",
+    "sasl.",
+    "security.protocol",
+    "ssl.",
+    "transaction.timeout.ms",
+];
+
+/// Names that other programs have for the options of `jdbc`.
+const JDBC_NAMES: [(&str, &str); 3] = [
+    ("dbtable", "table-name"),
+    ("table", "table-name"),
+    ("user", "username"),
+];
+
+/// No key of a table is longer, in bytes.
+const LONGEST_KEY: usize = 100;
+
+/// `'key' = 'value'`, without the quotes.
+#[derive(Clone, Copy)]
+pub(super) struct TableOption<'a> {
+    pub(super) key: &'a str,
+    pub(super) value: &'a str,
+    /// The place of the key. A report hides the value.
+    pub(super) place: Span,
+}
+
+/// The options of a table with one of the [`CONNECTORS`].
+pub(super) struct TableOptions<'a> {
+    pub(super) connector: TableOption<'a>,
+    pub(super) all: Vec<TableOption<'a>>,
+    /// False if a placeholder can bring further options.
+    pub(super) is_complete: bool,
+}
+
+/// What to do with a wrong key.
+pub(super) enum KeyCorrection {
+    Rename(String),
+    Delete,
+}
+
+impl<'a> TableOptions<'a> {
+    pub(super) fn of(table: &SqlStatement<'a>) -> Option<Self> {
+        let [_with, _open, list @ .., _close] = &table.options[..] else {
+            return None;
+        };
+        let entries = || list.split(|token| token.is(","));
+        let all: Vec<TableOption<'a>> = entries().filter_map(read_option).collect();
+
+        let connector = *all.iter().find(|option| option.key == "connector")?;
+        let is_complete =
+            all.len() == entries().count() && all.iter().all(|option| is_literal(option.key));
+        CONNECTORS.contains(&connector.value).then_some(Self {
+            connector,
+            all,
+            is_complete,
+        })
+    }
+
+    /// Flink takes the last of several options with one key.
+    pub(super) fn get(&self, key: &str) -> Option<TableOption<'a>> {
+        self.all.iter().rfind(|option| option.key == key).copied()
+    }
+
+    /// The format of the values of a topic.
+    pub(super) fn format(&self) -> Option<&'a str> {
+        let option = self.get("format").or_else(|| self.get("value.format"))?;
+        Some(option.value)
+    }
+
+    /// `None` for a key that is right, or that fctl does not know.
+    pub(super) fn correction_of(&self, key: &str) -> Option<KeyCorrection> {
+        let connector = self.connector.value;
+        // Kafka's client gets these keys, and ignores those that it does not know.
+        let is_for_client = connector != "jdbc" && key.starts_with("properties.");
+        if !is_literal(key) || key.len() > LONGEST_KEY || is_for_client || has_key(connector, key) {
+            return None;
+        }
+
+        let correction = if connector == "jdbc" {
+            let other_name = JDBC_NAMES.iter().find(|(other, _)| *other == key);
+            other_name.map(|(_, name)| KeyCorrection::Rename((*name).to_owned()))
+        } else {
+            self.correction_for_kafka(key)
+        };
+        let nearly_right = || {
+            Some(KeyCorrection::Rename(
+                similar_key(connector, key)?.to_owned(),
+            ))
+        };
+
+        match correction.or_else(nearly_right)? {
+            KeyCorrection::Rename(meant) if self.get(&meant).is_some() => {
+                Some(KeyCorrection::Delete)
+            }
+            correction => Some(correction),
+        }
+    }
+
+    fn correction_for_kafka(&self, key: &str) -> Option<KeyCorrection> {
+        let setting = key.strip_prefix("kafka.").unwrap_or(key);
+        if CLIENT_SETTINGS
+            .iter()
+            .any(|start| setting.starts_with(start))
+        {
+            return Some(KeyCorrection::Rename(format!("properties.{setting}")));
+        }
+
+        // The caller has found that the own connector lacks the key, so that one is `upsert-kafka`.
+        if key == "format" {
+            Some(KeyCorrection::Rename("value.format".to_owned()))
+        } else if has_key("kafka", key) {
+            Some(KeyCorrection::Delete)
+        } else {
+            self.correction_for_format(key)
+        }
+    }
+
+    /// Checks a key such as `value.json.ignore-parse-errors`.
+    fn correction_for_format(&self, key: &str) -> Option<KeyCorrection> {
+        let formats = FORMAT_KEYS.map(|(name, side)| Some((side, self.get(name)?.value)));
+        let formats = || formats.iter().flatten().copied();
+        if !self.is_complete || !formats().all(|(_, format)| is_literal(format)) {
+            return None;
+        }
+
+        let without_side = ["key.", "value."]
+            .iter()
+            .find_map(|side| key.strip_prefix(side));
+        let (named_format, name) = without_side.unwrap_or(key).split_once('.')?;
+        let is_of_table = formats().any(|(_, format)| format == named_format);
+        let is_format =
+            keys_of(named_format).next().is_some() && !CONNECTORS.contains(&named_format);
+        if !is_of_table && !is_format {
+            return None;
+        }
+
+        // With the right beginning, only the spelling can be wrong.
+        let start = &key[..key.len() - name.len()];
+        if formats().any(|(side, format)| start == format!("{side}{format}.")) {
+            let meant = similar_key(named_format, name).filter(|_| !has_key(named_format, name))?;
+            return Some(KeyCorrection::Rename(format!("{start}{meant}")));
+        }
+
+        // A format that fctl does not know can read the options of another one.
+        let is_for_keys = key.starts_with("key.");
+        let (side, format) = formats().find(|(side, _)| (*side == "key.") == is_for_keys)?;
+        if format == named_format || has_key(format, name) {
+            Some(KeyCorrection::Rename(format!("{side}{format}.{name}")))
+        } else {
+            keys_of(format).next().map(|_| KeyCorrection::Delete)
+        }
+    }
+}
+
+fn read_option<'a>(entry: &[SqlToken<'a>]) -> Option<TableOption<'a>> {
+    let [key, sign, value] = entry else {
+        return None;
+    };
+    (key.is_string() && sign.is("=") && value.is_string()).then(|| TableOption {
+        key: key.text.trim_matches('\''),
+        value: value.text.trim_matches('\''),
+        place: key.place,
+    })
+}
+
+/// False for a text with a placeholder, such as `{format}`, `${FORMAT}` or `__FORMAT__`.
+pub(super) fn is_literal(text: &str) -> bool {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || ".-_".contains(c);
+    text.chars().all(is_plain) && text.contains(char::is_lowercase) && !text.contains("__")
+}
+
+/// `name` is that of a connector or a format.
+fn keys_of(name: &str) -> impl Iterator<Item = &'static str> {
+    let rows = KNOWN_KEYS.lines().filter_map(|line| line.split_once('\t'));
+    rows.filter(move |(owner, _)| *owner == name)
+        .flat_map(|(_, keys)| keys.split(' '))
+}
+
+fn has_key(name: &str, key: &str) -> bool {
+    keys_of(name).any(|known| known == key)
+}
+
+/// `name` is that of a connector or a format.
+fn similar_key(name: &str, key: &str) -> Option<&'static str> {
+    keys_of(name).find(|known| is_similar(key, known))
+}
+
+/// True if `key` differs from `known` only in signs, case and one letter.
+pub(super) fn is_similar(key: &str, known: &str) -> bool {
+    known.len() > "url".len()
+        && key.len() <= LONGEST_KEY
+        && osa_distance(&letters_of(key), &letters_of(known)) <= 1
+}
+
+/// `iso8601` for `ISO-8601`.
+pub(super) fn letters_of(text: &str) -> String {
+    let letters = text.chars().filter(char::is_ascii_alphanumeric);
+    letters.map(|c| c.to_ascii_lowercase()).collect()
+}

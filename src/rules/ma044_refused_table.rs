@@ -1,0 +1,120 @@
+//! MA044: the options or the primary key of a table do not fit its connector.
+
+use super::{Check, Findings, Rule, Subject};
+use crate::config::manifest::{FaultKind, TableFault};
+use crate::report::Severity;
+
+pub(super) static RULE: Rule = Rule {
+    id: "MA044",
+    name: "refused-table",
+    severity: Severity::Warning,
+    summary: "A table of Flink SQL has an option or a primary key that its connector refuses",
+    explain: "\
+## What it checks
+The same tables as MA033, in `.sql` files and in jobs for PyFlink. A primary key must end with `NOT ENFORCED`. For the connectors
+`kafka`, `upsert-kafka` and `jdbc`, the rule also reports:
+
+- A key that is nearly right, such as `table_name`, or `group.id` without `properties.` in front of it.
+- An option of a format with the wrong beginning. Beside `'value.format' = 'json'`, these options begin with `value.json.`.
+- An option of `kafka` that `upsert-kafka` does not have, such as `scan.startup.mode`.
+- A value that is nearly right, for `scan.startup.mode`, `sink.delivery-guarantee` and `timestamp-format.standard`.
+- `json.fail-on-missing-field` together with `json.ignore-parse-errors`.
+- A missing option, in a table with three or more.
+- A primary key for `kafka` with the format `json`, `csv`, `avro` or `raw`, and a missing one for `upsert-kafka`.
+
+The rule does not report other unknown keys, because vendors and new releases add options. It reports nothing as missing if a
+placeholder can bring it, or if the file has `LIKE`, `ALTER TABLE` or a hint. It does not check whether the release of your connector
+already has an option.
+
+## Why it matters
+Flink accepts most of these tables in `CREATE TABLE`. It only fails at the first statement that uses them, for example with
+`Unsupported options found for 'kafka'`.
+
+## Example
+```sql
+CREATE TABLE clicks (id INT) WITH (
+  'connector' = 'kafka', 'topic' = 'clicks', 'properties.bootstrap.servers' = 'kafka:9092',
+  'value.format' = 'json', 'json.ignore-parse-errors' = 'true');
+```
+
+## Fix
+```sql
+  'value.format' = 'json', 'value.json.ignore-parse-errors' = 'true');
+```
+
+## Flink versions
+All. Each mistake was tried with Flink 1.12 and its connectors, and with Flink 2.3 and the connectors for Kafka 5.0 and JDBC 4.0.
+Up to 1.16, Flink accepts `PRIMARY KEY` without `NOT ENFORCED` directly behind the type of a column.",
+    check: Check::Config(check),
+};
+
+fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        let FaultKind::Table(mistake) = &fault.kind else {
+            continue;
+        };
+
+        let (message, help) = message_and_help(mistake);
+        findings
+            .at(Severity::Warning, fault.place, message)
+            .also(fault.other_places.iter().copied(), "the same here")
+            .help(help);
+    }
+}
+
+fn message_and_help(fault: &TableFault) -> (String, String) {
+    let (cause, help) = match fault {
+        TableFault::UnsupportedOption { key, meant } => (
+            format!("this table cannot have the option `{key}`"),
+            meant.as_ref().map_or_else(
+                || "delete the option".to_owned(),
+                |meant| format!("write `'{meant}'`"),
+            ),
+        ),
+        TableFault::WrongValue { key, meant } => (
+            format!("`{key}` cannot have this value"),
+            format!("write `'{meant}'`"),
+        ),
+        TableFault::MissingOption { key, cause } => (
+            cause.map_or_else(
+                || format!("this table lacks the option `{key}`"),
+                |cause| format!("with this `{cause}`, the table also needs `{key}`"),
+            ),
+            format!("add the option `'{key}'`"),
+        ),
+        TableFault::MisspeltOption { key } => (
+            format!("this key is misspelt, so the table lacks `{key}`"),
+            format!("write `'{key}'`"),
+        ),
+        TableFault::ContraryOptions => (
+            "`fail-on-missing-field` and `ignore-parse-errors` cannot both be true".to_owned(),
+            "delete this option to skip wrong messages, or the other one to let the job fail at them".to_owned(),
+        ),
+        TableFault::EnforcedKey => (
+            "this primary key lacks `NOT ENFORCED`".to_owned(),
+            "write `NOT ENFORCED` behind the key: Flink does not check that keys are unique".to_owned(),
+        ),
+        TableFault::KeyWithoutUpdates => (
+            "with this format, a table for `kafka` cannot have a primary key".to_owned(),
+            "delete the primary key; or, if later rows should replace earlier ones, use the connector `upsert-kafka` with `key.format` and `value.format`".to_owned(),
+        ),
+        TableFault::MissingKey => (
+            "a table for `upsert-kafka` needs a primary key".to_owned(),
+            "add `PRIMARY KEY (...) NOT ENFORCED` with the columns in the key of the messages".to_owned(),
+        ),
+    };
+
+    let verb = failing_use_text(fault);
+    (format!("{cause}: a job that {verb} the table fails"), help)
+}
+
+/// `reads`, `writes` or `uses`.
+fn failing_use_text(fault: &TableFault) -> &'static str {
+    match fault {
+        TableFault::ContraryOptions => "reads",
+        TableFault::WrongValue { key, .. } if key.starts_with("scan.") => "reads",
+        TableFault::MissingOption { key, .. } if key.starts_with("scan.") => "reads",
+        TableFault::MissingOption { key, .. } if key.starts_with("sink.") => "writes",
+        _ => "uses",
+    }
+}

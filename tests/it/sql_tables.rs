@@ -1,0 +1,67 @@
+//! Tables that their connector refuses (MA044). `tests/oracle/sql_tables.rs` gives the same tables
+//! to Flink.
+
+use crate::plain_pods::findings;
+use crate::setup_faults::assert_finding;
+use crate::table_cases::{create_table, table_cases};
+use expect_test::expect_file;
+
+/// A search needs a configuration, too.
+const CONFIG: (&str, &str) = ("conf/flink-conf.yaml", "rest.port: 8081\n");
+
+#[test]
+fn each_mistake_has_one_finding_that_its_help_removes() {
+    let mut all = String::new();
+    for (wrong, right) in table_cases() {
+        let found = findings(&[("a.sql", &wrong), CONFIG]);
+        assert_eq!(found.matches("MA044").count(), 1, "{wrong}\n{found}");
+        assert_eq!(findings(&[("a.sql", &right), CONFIG]), "", "{right}");
+        all.extend([&found, "\n"]);
+    }
+    expect_file!["../../fixtures/sql-tables.out"].assert_eq(&all);
+}
+
+#[test]
+fn a_job_in_python_has_tables_too() {
+    let job = format!(
+        "import pyflink\nrun(f\"\"\"{}\"\"\")",
+        create_table("KAFKA format=json scan.startup.mode=latest")
+    );
+    assert_finding("MA044", &[("a.py", &job), CONFIG], "'latest-offset'");
+}
+
+#[test]
+fn tables_that_can_work_have_no_finding() {
+    let with_placeholder = |line: &str, place: &str| {
+        create_table(line).replacen(place, &format!("{place}{{more}} "), 1)
+    };
+
+    for sql in [
+        create_table("KAFKA format=json vendor.header-filter=a json.infer-schema=true"),
+        create_table("KAFKA format=json scan.watermark.idle-timeout=1s properties.group_id=a"),
+        create_table("KAFKA format=${FORMAT} json.ignore-parse-errors=true"),
+        create_table("KAFKA format=own-json json.ignore-parse-errors=true"),
+        create_table("KAFKA format=json scan.startup.mode={earliest}"),
+        create_table("KAFKA {key}=json"),
+        create_table("KAFKA") + " LIKE base",
+        create_table("KAFKA") + "; SELECT a FROM t /*+ OPTIONS('format' = 'json') */",
+        create_table("UPSERT") + "; ALTER TABLE t ADD PRIMARY KEY (a) NOT ENFORCED",
+        create_table("connector=kafka topic=a"),
+        with_placeholder("KAFKA", "WITH ("),
+        with_placeholder("UPSERT", "a INT"),
+        with_placeholder("ENFORCED JDBC", "KEY (a)"),
+    ] {
+        assert_finding("MA044", &[("a.sql", &sql), CONFIG], "");
+    }
+}
+
+#[test]
+fn old_versions_accept_an_enforced_key_behind_a_column() {
+    const SQL: &str = "CREATE TABLE t (a INT PRIMARY KEY) WITH ('connector' = 'datagen')";
+
+    for (version, expected) in [("1.16", ""), ("1.17", "lacks `NOT ENFORCED`")] {
+        let dockerfile = format!("FROM flink:{version}\n");
+        let files = [("a.sql", SQL), ("Dockerfile", &dockerfile), CONFIG];
+        assert_finding("MA044", &files, expected);
+    }
+}

@@ -1,0 +1,114 @@
+//! Compares MA044 with the oldest and the newest connectors. `UPDATE_EXPECT=1` writes the table of
+//! their options.
+
+use crate::ask;
+use crate::jars::{class_path, class_path_of};
+use crate::table_cases::table_cases;
+use expect_test::expect_file;
+use std::collections::BTreeSet;
+
+/// A release of Flink, with the jars of connectors and formats that it gets.
+type Setup = (&'static str, &'static [&'static str]);
+
+const OLDEST: Setup = (
+    "1.12.5",
+    &[
+        "flink-connector-jdbc_2.11-1.12.5",
+        "flink-connector-kafka_2.11-1.12.5",
+        "kafka-clients-2.4.1",
+    ],
+);
+const NEWEST: Setup = (
+    "2.3.0",
+    &[
+        "flink-connector-jdbc-core-4.0.0-2.0",
+        "flink-connector-jdbc-mysql-4.0.0-2.0",
+        "flink-sql-avro-2.3.0",
+        "flink-sql-connector-kafka-5.0.0-2.2",
+    ],
+);
+
+fn ask_tables(setup: Setup, lines: &[String]) -> Vec<String> {
+    // On Java 17, old releases need these packages to prepare a job.
+    const OPENED: [&str; 4] = ["lang", "util", "util.concurrent", "util.concurrent.atomic"];
+
+    let (release, jars) = setup;
+    let mut paths = vec![class_path(release), class_path(&format!("{release}/more"))];
+    paths.extend(jars.iter().map(|jar| class_path_of("jar", jar)));
+    let flags = OPENED.map(|name| format!("--add-opens=java.base/java.{name}=ALL-UNNAMED"));
+    ask::lines_with_flags("Tables", &paths.join(":"), &flags, lines)
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run kafka"]
+fn flink_refuses_each_wrong_table_and_accepts_its_correction() {
+    let (wrong, right): (Vec<_>, Vec<_>) = table_cases().into_iter().unzip();
+
+    for setup in [OLDEST, NEWEST] {
+        let answers = ask_tables(setup, &[&wrong[..], &right[..]].concat());
+        let (of_wrong, of_right) = answers.split_at(wrong.len());
+
+        for (index, table) in wrong.iter().enumerate() {
+            let (before, after) = (&of_wrong[index], &of_right[index]);
+            let case = format!("Flink {}: {table}: {before}, then {after}", setup.0);
+
+            // The answers are for reading and for writing. The oldest connector lacks some options.
+            let has_any = |texts: &[&str]| texts.iter().any(|text| table.contains(text));
+            let is_unavailable = setup == OLDEST && has_any(&["avro", "delivery-guarantee"]);
+            let expected = if has_any(&[
+                "'json', 'scan.startup.mode'",
+                "fail-on-missing-field' = 'true",
+            ]) {
+                "no yes"
+            } else if has_any(&["'exactly-once'"]) {
+                "yes no"
+            } else {
+                "no no"
+            };
+            assert!(before == "no no" || before == expected, "{case}");
+
+            let mut uses = before.split(' ').zip(after.split(' '));
+            assert!(
+                is_unavailable || uses.any(|answers| answers == ("no", "yes")),
+                "{case}"
+            );
+        }
+    }
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run kafka"]
+fn only_old_versions_accept_an_enforced_key_behind_a_column() {
+    let table = ["CREATE TABLE t (a INT PRIMARY KEY) WITH ('connector' = 'datagen')".to_owned()];
+
+    for (release, answer) in [
+        ("1.16.3", "yes no"),
+        ("1.17.2", "no no"),
+        ("2.3.0", "no no"),
+    ] {
+        assert_eq!(ask_tables((release, &[]), &table), [answer], "{release}");
+    }
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run kafka"]
+fn the_table_has_the_options_of_the_jars() {
+    const NAMES: &str =
+        "avro canal-json csv debezium-json jdbc json kafka maxwell-json raw upsert-kafka";
+
+    let questions: Vec<String> = NAMES
+        .split(' ')
+        .map(|name| format!("options {name}"))
+        .collect();
+    let answers = [OLDEST, NEWEST].map(|setup| ask_tables(setup, &questions));
+
+    let mut text = String::new();
+    for (index, name) in NAMES.split(' ').enumerate() {
+        let lists = answers.iter().map(|lines| &lines[index]);
+        let keys: BTreeSet<&str> = lists.flat_map(|list| list.split_whitespace()).collect();
+        for some in Vec::from_iter(keys).chunks(4) {
+            text.extend([name, "\t", &some.join(" "), "\n"]);
+        }
+    }
+    expect_file!["../../src/flink/sql/table_options.tsv"].assert_eq(&text);
+}
