@@ -20,7 +20,8 @@ The other services of a compose file that starts Flink:
 - `mysql` has the tag `latest`, `lts`, `8`, or 8.4 and later, and gets `--default-authentication-plugin`.
 - `postgres` has the tag `latest`, `alpine`, or 18 and later, a volume at `/var/lib/postgresql/data`, and no `PGDATA`.
 
-These facts come from public bug reports. fctl asks no registry. The rule leaves out services with `build`, `extends`, `profiles` or
+The fact about PostgreSQL comes from the start script of its image, and the others from public bug reports.
+fctl asks no registry. The rule leaves out services with `build`, `extends`, `profiles` or
 `pull_policy`, and files that another compose file can override.
 
 ## Why it matters

@@ -101,3 +101,26 @@ fn services_at_the_top_level_need_docker_compose_1() {
     );
     assert_eq!(check("values.yaml", old), NONE);
 }
+
+#[test]
+fn a_script_only_prepares_the_directories_that_it_can_mean() {
+    let compose = with_options("state.checkpoints.dir: file:///state", "").replace(
+        "    command:",
+        "    volumes: ['./data/flink:/state']\n    command:",
+    );
+    let check = |line| in_compose("CP011", &compose, &[("up.sh", line)]);
+
+    for line in [
+        "chmod 777 \"$HERE/data/mysql\"",
+        "# MySQL runs chown for $DIRS",
+    ] {
+        assert_eq!(check(line), WARNING, "{line}");
+    }
+    for line in [
+        "chmod 777 \"$1\"",
+        "chmod -R 777 ${HERE}/data/",
+        "chown 9999 $HERE/d*",
+    ] {
+        assert_eq!(check(line), NONE, "{line}");
+    }
+}

@@ -99,3 +99,59 @@ fn a_dot_mounts_the_checkout() {
         "./state",
     );
 }
+
+#[test]
+fn a_page_in_another_directory_submits_to_the_only_cluster() {
+    const PAGE: (&str, &str) = (
+        "jobs/README.md",
+        "docker compose exec boss flink run -py /jobs/a.py",
+    );
+
+    let text = cluster("");
+    for (other, expected) in [
+        (("a.txt", ""), "jobs/README.md submits a job for PyFlink"),
+        (("demo/one/compose.yaml", text.as_str()), ""),
+        (("tools/up.sh", "docker exec boss apt install python3"), ""),
+    ] {
+        assert_finding("MA026", &[("compose.yaml", &text), PAGE, other], expected);
+    }
+}
+
+#[test]
+fn a_script_submits_a_jar_that_nothing_brings() {
+    const SUBMIT: &str = "docker compose exec boss flink run /opt/flink/jobs/orders.jar";
+    const MISSING: &str = "/opt/flink/jobs/orders.jar";
+
+    let text = cluster("");
+    for (name, line, expected) in [
+        ("up.sh", "", MISSING),
+        ("up.sh", "JAR=\"$ROOT/target/orders.jar\"", MISSING),
+        (
+            "up.sh",
+            "docker compose cp \"$JAR\" boss:/opt/flink/jobs/",
+            "",
+        ),
+        ("up.sh", "docker compose exec boss wget $URL/orders.jar", ""),
+        ("README.md", "", ""),
+    ] {
+        let script = format!("{line}\n{SUBMIT}\n");
+        let files = [("compose.yaml", text.as_str()), (name, &script)];
+        assert_finding("MA026", &files, expected);
+    }
+}
+
+#[test]
+fn a_table_that_calls_a_service_is_meant_for_the_cluster() {
+    for (host, volumes, expected) in [
+        ("broker", "[]", "a.sql uses the connector kafka"),
+        ("localhost", "[]", ""),
+        ("broker", "['./sql:/sql']", ""),
+    ] {
+        let text = cluster("") + &format!("  broker: {{image: own/kafka, volumes: {volumes}}}\n");
+        let sql = format!(
+            "CREATE TABLE a (id INT) WITH ('connector' = 'kafka', 'properties.bootstrap.servers' = '{host}:9092');"
+        );
+        let files = [("compose.yaml", text.as_str()), ("sql/a.sql", &sql)];
+        assert_finding("MA025", &files, expected);
+    }
+}

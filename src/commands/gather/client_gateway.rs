@@ -4,6 +4,7 @@
 
 use super::cluster_slots::given_options;
 use super::containers::{DescribedContainer, read_text, services_of};
+use super::exercise::script_text;
 use super::repository_lines::may_have_line;
 use super::service_file::ServiceFile;
 use crate::config::manifest::{JobClient, JobFault, SubmitCommand, contains_any};
@@ -34,7 +35,7 @@ pub(super) fn unreached_gateway(
     let has_address = value("rest.bind-address")
         .is_some_and(|host| is_address_of_service(&host, container, bounds));
 
-    let script = script.file_name()?.to_string_lossy().into_owned();
+    let script = script_text(script, &container.path)?;
     ((has_port || has_address) && !may_have_line(file, may_change_options)).then_some(
         JobFault::UnreachedGateway {
             script,

@@ -27,7 +27,7 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
             let is_named = line.contains(name) || is_in_loop && line.contains('$');
             let is_creation = line.contains("mkdir") && is_named && !line.contains("RUN");
             let is_below = line.contains(" -R") && top.is_some_and(|top| has_word(line, top));
-            let may_be_meant = line.contains('$') || line.ends_with('.') || is_below;
+            let may_be_meant = has_open_path(line, directory) || line.ends_with('.') || is_below;
             // A step of a Dockerfile cannot change a directory of the host.
             is_creation || is_change && (is_named || may_be_meant && !line.starts_with("RUN "))
         })
@@ -42,6 +42,21 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
         && !any_file_around(path, bounds, |o| o == path || is_script(o), changes_owner)
         && !any_file_around(path, bounds, is_program, gives_to_flink)
         && !names_unseen_script(path, bounds)
+}
+
+/// True if a command has a path with a variable that can stand for `directory` or one above it.
+/// `$HERE/data/mysql` cannot stand for `./data/flink`.
+fn has_open_path(line: &str, directory: &str) -> bool {
+    let can_be_meant = |path: &str| {
+        let last = file_name(path.trim_end_matches(['"', '\'', '/', ';', '.', '\\']));
+        let is_fixed = last
+            .chars()
+            .all(|c| c.is_alphanumeric() || "-_.".contains(c));
+        !is_fixed || directory.split('/').any(|part| part == last)
+    };
+
+    let mut paths = line.split_whitespace().filter(|word| word.contains('$'));
+    !line.trim_start().starts_with('#') && paths.any(can_be_meant)
 }
 
 /// True for a line with `chown`, or with a `chmod` that does more than make a file executable.

@@ -1,7 +1,7 @@
 //! Compares the jar that a repository builds with the command and the image that start it.
 
 use super::containers::{DescribedContainer, read_text};
-use super::exercise::may_be_exercise;
+use super::exercise::{may_be_exercise, script_text};
 use super::files_around::{any_file_around, is_yaml};
 use super::job_builds::{JobBuild, JobBuilds, SourceFile};
 use super::job_code::JobCode;
@@ -141,7 +141,7 @@ pub(super) fn submitted_jar_fault(
     let builds = JobBuilds::around(file);
     let job = StartedJar::find(&builds, named, container.built_image.as_ref())?;
 
-    let script_name = script.file_name()?.to_string_lossy();
+    let script_name = script_text(script, &container.path)?;
     job.class_fault(&builds, &script_name)
         .filter(|_| {
             named

@@ -245,14 +245,16 @@ fn unmet_needs(
     }
 
     first_unmet_needs(sources, is_for_flink)
-        .or_else(|| submitted_unmet_needs(file, sources, of_flink))
+        .or_else(|| submitted_unmet_needs(file, sources, of_flink, others))
 }
 
-/// Reports a job that a command submits to the only cluster of the repository.
+/// Reports a job that is meant for the only cluster of the repository: a command submits it, or it calls
+/// one of the `others` by a name that only containers know.
 fn submitted_unmet_needs(
     file: &ConfigFile,
     sources: &JarSources,
     services: &[&DescribedContainer],
+    others: &[&DescribedContainer],
 ) -> Option<FaultKind> {
     let code = (!sources.unserved_jobs.is_empty()).then(|| JobCode::around(file))?;
     if code.cluster_directories.len() > 1 || code.has_kubernetes_cluster {
@@ -260,7 +262,23 @@ fn submitted_unmet_needs(
     }
 
     let placement = JobPlacement::of(services, &file.bounds)?;
-    first_unmet_needs(sources, |job| placement.is_submitted(job))
+    first_unmet_needs(sources, |job| {
+        placement.is_submitted(job) || calls_kafka_service(job, others)
+    })
+}
+
+/// True for a file with SQL whose `properties.bootstrap.servers` is one of the services, if none of them
+/// gets the file.
+fn calls_kafka_service(job: &Path, services: &[&DescribedContainer]) -> bool {
+    let mut given = services.iter().flat_map(|service| &service.host_paths);
+    if !has_extension(job, &["sql"]) || given.any(|path| job.starts_with(path)) {
+        return false;
+    }
+
+    let sql = read_text(job).unwrap_or_default();
+    let values = sql.split("'properties.bootstrap.servers'").skip(1);
+    let mut hosts = values.filter_map(|rest| rest.split('\'').nth(1)?.split(':').next());
+    hosts.any(|host| services.iter().any(|service| service.service == host))
 }
 
 /// Reports a job that needs a jar which neither its image nor any file of the repository names.

@@ -3,10 +3,11 @@
 use super::cache::Cache;
 use super::client_gateway::unreached_gateway;
 use super::containers::{DescribedContainer, read_text};
-use super::exercise::{is_page, may_be_exercise};
+use super::exercise::{is_page, may_be_exercise, script_text};
 use super::files_around::{
     any_file_around, files_around, is_script, is_yaml, may_replace_flink_image,
 };
+use super::job_code::JobCode;
 use super::job_jar::submitted_jar_fault;
 use super::missing_paths::{has_files, is_missing_file};
 use super::project_files::{ProjectFiles, repository_root};
@@ -50,9 +51,7 @@ pub(super) fn submission_fault(file: &ConfigFile, service: &str) -> Option<Fault
     static SCRIPTS: Cache<PathBuf, Vec<(PathBuf, String)>> = Cache::new();
 
     let (container, bounds) = (find_service(file, service)?, &file.bounds);
-    let scripts = SCRIPTS.get(container.path.clone(), || {
-        exec_lines(&container.path, bounds)
-    });
+    let scripts = SCRIPTS.get(container.path.clone(), || exec_lines(file, &container.path));
 
     // An entry point such as `tini` runs the command of the service.
     let command = Some(StartedCommand::of(&container))
@@ -105,7 +104,7 @@ fn first_fault(
             .or_else(|| missing_packages(file, container, &image()?, job))
             .or_else(|| missing_added_jar(file, container, job))
             .or_else(|| moved_module(file, container, script, job))
-            .or_else(|| misplaced_class(file, script, job))
+            .or_else(|| misplaced_class(file, container, script, job))
             .or_else(|| relative_client(container, script, job))
     };
     let gateway_fault =
@@ -124,8 +123,13 @@ fn first_fault(
         .or_else(|| jobs.iter().find_map(gateway_fault).map(FaultKind::Job))
 }
 
-fn misplaced_class(file: &ConfigFile, script: &Path, job: &SubmitCommand) -> Option<JobFault> {
-    let script = script.file_name()?.to_string_lossy().into_owned();
+fn misplaced_class(
+    file: &ConfigFile,
+    container: &DescribedContainer,
+    script: &Path,
+    job: &SubmitCommand,
+) -> Option<JobFault> {
+    let script = script_text(script, &container.path)?;
     if job.has_class_as_jar() {
         return Some(JobFault::ClassAsJar { script });
     }
@@ -191,7 +195,7 @@ fn call_without_python(
     let (path, _) = scripts
         .iter()
         .find(|(_, text)| text.lines().any(runs_python))?;
-    let script = path.file_name()?.to_string_lossy().into_owned();
+    let script = script_text(path, &container.path)?;
 
     lacks_python(container, bounds).then(|| FaultKind::NoPython {
         script,
@@ -339,8 +343,8 @@ pub(super) fn has_other_cluster_around(compose_file: &Path, bounds: &Bounds) -> 
 
 /// The scripts and pages around a compose file, each with its first lines that have `exec`. Empty if they can
 /// be about another compose file.
-fn exec_lines(compose_file: &Path, bounds: &Bounds) -> Vec<(PathBuf, String)> {
-    if has_other_cluster_around(compose_file, bounds) {
+fn exec_lines(file: &ConfigFile, compose_file: &Path) -> Vec<(PathBuf, String)> {
+    if has_other_cluster_around(compose_file, &file.bounds) {
         return Vec::new();
     }
 
@@ -350,7 +354,10 @@ fn exec_lines(compose_file: &Path, bounds: &Bounds) -> Vec<(PathBuf, String)> {
             && line.contains(" exec ")
             && contains_any(line, &["flink run", "sql-client.sh", "python "])
     };
-    let scripts = files_around(compose_file, bounds, is_script).filter_map(|(path, text)| {
+    let mut all: Vec<_> = files_around(compose_file, &file.bounds, is_script).collect();
+    all.extend(distant_scripts(file, &all));
+
+    let scripts = all.into_iter().filter_map(|(path, text)| {
         let joined = text.replace('\r', "").replace("\\\n", " ");
         let lines = joined
             .lines()
@@ -373,6 +380,29 @@ fn exec_lines(compose_file: &Path, bounds: &Bounds) -> Vec<(PathBuf, String)> {
     let mut found = take_at_most(scripts, MOST_JOBS, project, "scripts that submit jobs");
     found.sort_by_key(|(path, _)| is_page(path));
     found
+}
+
+/// The other scripts and pages of a repository, if it has only one cluster. The checks only look for
+/// preparations in the `near` ones, so this is empty if another one can prepare a container.
+fn distant_scripts(file: &ConfigFile, near: &[(PathBuf, String)]) -> Vec<(PathBuf, String)> {
+    let texts = repository_root(file).and_then(|root| ProjectFiles::below(&root).texts(is_script));
+    let mut distant = texts.unwrap_or_default();
+    distant.retain(|(path, _)| near.iter().all(|(other, _)| other != path));
+
+    let prepares_container = |line: &str| {
+        line.contains("docker") && line.contains(" cp ")
+            || line.contains(" exec ") && contains_any(line, &["apt", "install", " ln "])
+    };
+    let mut lines = distant.iter().flat_map(|(_, text)| text.lines());
+    if lines.any(prepares_container) {
+        return Vec::new();
+    }
+
+    distant.retain(|(_, text)| text.contains(" exec ") && !names_python(text));
+    if distant.is_empty() || JobCode::around(file).cluster_directories.len() != 1 {
+        return Vec::new();
+    }
+    distant
 }
 
 /// True for a sentence of a page such as "Do not run `docker exec ...`".
@@ -398,7 +428,7 @@ fn job_fault(
         .job_file()
         .filter(|path| !may_be_exercise(script, file_name(path)))
         .and_then(|path| absolute_path(container, script, path));
-    let script = script.file_name()?.to_string_lossy().into_owned();
+    let script = script_text(script, &container.path)?;
     if job.has_python_as_jar() {
         return Some(FaultKind::PythonAsJar { script });
     }
