@@ -111,7 +111,7 @@ fn severity(finding: &Value) -> usize {
 
 /// The findings that a change has brought, if they are as bad as the one that it removed. Fails if that one is still there.
 ///
-/// A secret or an old name that Flink reads now is no fault of the change.
+/// A secret, an old name or a single ZooKeeper server that Flink reads now is no fault of the change.
 fn new_findings(finding: &Value, before: &[Value], after: &[Value]) -> Result<Vec<Value>, String> {
     let is_same = |other: &&Value| {
         other["rule"] == finding["rule"] && other["location"]["key"] == finding["location"]["key"]
@@ -120,12 +120,17 @@ fn new_findings(finding: &Value, before: &[Value], after: &[Value]) -> Result<Ve
         return Err("the finding is still there".to_owned());
     }
 
+    let is_old_quorum = |new: &Value| {
+        text(new, "message").starts_with("there is only one ZooKeeper server")
+            && !text(finding, "help").contains("quorum")
+    };
     let is_new = |new: &&Value| {
         let of_rule =
             |other: &&Value| other["rule"] == new["rule"] && severity(other) >= severity(new);
         severity(new) > 0
             && severity(new) >= severity(finding)
             && !["KY002", "KY006"].contains(&text(new, "rule"))
+            && !is_old_quorum(new)
             && after.iter().filter(of_rule).count() > before.iter().filter(of_rule).count()
     };
     Ok(after.iter().filter(is_new).cloned().collect())
