@@ -319,7 +319,10 @@ fn options_can_come_from_outside_of_the_compose_file() {
         NONE
     );
 
-    let other = ("compose.override.yaml", "services: {}\n");
+    let other = (
+        "compose.override.yaml",
+        "services: {taskmanager: {env_file: a.env}}\n",
+    );
     let on_s3 = "environment: {FLINK_PROPERTIES: 'state.checkpoints.dir: s3://harbour/c'}";
     for (rule, fields) in [("KY008", &*mounted), ("XF004", on_s3), ("XF009", on_s3)] {
         let text = compose(fields);

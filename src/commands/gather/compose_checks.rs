@@ -24,6 +24,7 @@ use super::job_directory::job_directory_fault;
 use super::listed_file::is_listed;
 use super::merged_compose::{
     is_included_from_above, is_used_alone, may_be_overridden, may_get_more_services,
+    may_override_flink,
 };
 use super::missing_jars::missing_jar;
 use super::missing_paths::{
@@ -74,7 +75,13 @@ pub(super) fn remove_refuted_faults(
         service.is_none_or(|service| is_based_on_flink(text.file, service, &fault.kind))
     };
     let is_true = |fault: &ContainerFault| {
-        is_confirmed(text, path.as_deref(), fault, || *is_overridden)
+        let can_be_removed = || match &path {
+            Some(path) if is_only_about_flink(&fault.kind) => {
+                *is_overridden && may_change_flink(path, bounds)
+            }
+            _ => *is_overridden,
+        };
+        is_confirmed(text, path.as_deref(), fault, can_be_removed)
             && !may_include_name(text, path.as_deref(), &fault.kind)
     };
 
@@ -310,6 +317,32 @@ fn holds_on_host(path: Option<&Path>, kind: &FaultKind, bounds: &Bounds) -> Opti
         _ => return None,
     };
     Some(holds)
+}
+
+/// True for a fault that no change of another service than Flink's can remove.
+const fn is_only_about_flink(kind: &FaultKind) -> bool {
+    matches!(
+        kind,
+        FaultKind::ClientWithoutAddress { .. }
+            | FaultKind::ClientWithoutInterval { .. }
+            | FaultKind::ClosedWebPort { .. }
+            | FaultKind::EarlyHeartbeatTimeout(_)
+            | FaultKind::GatewayWithoutAddress
+            | FaultKind::NamelessJobManager { .. }
+            | FaultKind::NoAddress { .. }
+            | FaultKind::StrategyOfTaskManager { .. }
+            | FaultKind::WrongContainer { .. }
+    )
+}
+
+/// True if another file can change a service of Flink. `path` is the real path of the compose file.
+fn may_change_flink(path: &Path, bounds: &Bounds) -> bool {
+    let services = services_of(path, bounds);
+    let of_flink = services.iter().filter(|service| {
+        service.role.is_some() || service.image.is_some() || service.has_official_image
+    });
+    let names: Vec<&str> = of_flink.map(|service| service.service.as_str()).collect();
+    may_override_flink(path, &names, bounds)
 }
 
 /// True for a fault that holds unless another file changes the services.

@@ -15,14 +15,39 @@ use std::path::{Path, PathBuf};
 /// True if Docker Compose may read the file together with another one, which can add names and
 /// networks.
 pub(super) fn may_get_more_services(path: &Path, bounds: &Bounds) -> bool {
-    is_merged_by(path, bounds, |text| {
-        has_key(text, &["include:", "extends:"])
-    })
+    has_override_file(path, bounds, |_| true)
+        || is_merged_by(path, bounds, |text| {
+            has_key(text, &["include:", "extends:"])
+        })
 }
 
 /// True if another file can change the services of a compose file. A plain `include` leaves them as
 /// they are.
 pub(super) fn may_be_overridden(path: &Path, bounds: &Bounds) -> bool {
+    has_override_file(path, bounds, |_| true) || may_be_changed_by_others(path, bounds)
+}
+
+/// As [`may_be_overridden`], but an override file only counts if it mentions Flink or one of its
+/// `services`, or takes something from a further file.
+pub(super) fn may_override_flink(path: &Path, services: &[&str], bounds: &Bounds) -> bool {
+    let concerns_flink = |text: &str| {
+        contains_any(&text.to_lowercase(), &["extends", "flink", "include"])
+            || contains_any(text, services)
+    };
+    has_override_file(path, bounds, concerns_flink) || may_be_changed_by_others(path, bounds)
+}
+
+/// True if Docker Compose finds an override file beside a compose file, and `counts` accepts its text.
+fn has_override_file(path: &Path, bounds: &Bounds, counts: impl Fn(&str) -> bool) -> bool {
+    let is_override = |other: &Path| {
+        let name = other.file_name().unwrap_or_default().to_string_lossy();
+        other.parent() == path.parent() && name.contains("compose.override")
+    };
+    any_file_around(path, bounds, is_override, counts)
+}
+
+/// True if a command, `extends` or `include` can change the services of a compose file.
+fn may_be_changed_by_others(path: &Path, bounds: &Bounds) -> bool {
     let has_namesakes = LazyCell::new(|| shares_service_names(path, bounds));
     is_merged_by(path, bounds, |text| {
         let has_long_form = || has_key(text, &["- path:", "path:", "project_directory:"]);
@@ -57,14 +82,10 @@ fn shares_service_names(path: &Path, bounds: &Bounds) -> bool {
     others.any(|(other, text)| !names_in(other, &text).is_disjoint(&own))
 }
 
-/// True if an override file or a command with several files can be merged with a compose file.
+/// True if a compose file is an override file itself, or if a command can merge it with others.
 /// Another file that names it counts, too, if `uses_named_files` accepts the text of that file.
 fn is_merged_by(path: &Path, bounds: &Bounds, uses_named_files: impl Fn(&str) -> bool) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let is_override = |other: &Path| {
-        let other_name = other.file_name().unwrap_or_default().to_string_lossy();
-        other.parent() == path.parent() && other_name.contains("compose.override")
-    };
     let merges_it = |text: &str| {
         let joined = text.replace("\\\n", " ");
         let mut lines = joined.lines().filter(|line| line.contains(&*name));
@@ -74,7 +95,6 @@ fn is_merged_by(path: &Path, bounds: &Bounds, uses_named_files: impl Fn(&str) ->
         other != path && (is_yaml(other) || is_script(other) || other.ends_with(".env"))
     };
     name.contains("override")
-        || any_file_around(path, bounds, is_override, |_| true)
         || any_file_around(path, bounds, can_merge, merges_it)
         || !merged_from_root(path, bounds).is_empty()
 }
