@@ -29,7 +29,7 @@ a page beside the file submits with `docker exec`, also behind `$(docker ps -qf 
   calls pip and any file of the repository names `apache-flink`.
   Without a command, a job counts if it is mounted into a JobManager that has no PyFlink either, unless it names `localhost`.
 - The script or jar of `flink run` must have the name that `COPY`, a mount, or Maven in a mounted `target` gives it. The rule is
-  silent if another line of the repository can bring the file, or copies files into containers. Another mounted directory counts
+  silent if another line of the repository names the file, or copies files into containers. Another mounted directory counts
   if it has the jar of the repository's build, with the same version and another name.
 - The file behind `-py` or `sql-client.sh -f` must exist, if it is in a mounted directory of the Git repository. So must
   a `.py` or `.sql` file that is mounted by itself, and a mounted jar if the repository neither builds nor downloads jars.
@@ -61,8 +61,7 @@ If Maven or Gradle builds the jar in the same repository, the rule also checks t
   `release` in the configuration of the compiler plugin.
 - For a compose file: a version of a connector in `pom.xml` that was never published, such as `flink-connector-kafka` 1.18.0.
 
-If the repository has only one cluster, the scripts and pages in all of its directories count. A job that a script submits must be in
-the image or in a volume, unless a command can copy it into the container.
+If the repository has only one cluster, the README of each of its directories counts as such a page.
 
 These checks leave out repositories with more than 100 builds, 1,000 source files, or 1,000 scripts, pages and YAML files.
 

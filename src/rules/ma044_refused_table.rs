@@ -1,7 +1,7 @@
 //! MA044: the options or the primary key of a table do not fit its connector.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, TableFault};
+use crate::config::manifest::{FaultKind, KeyCorrection, TableFault};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -43,7 +43,8 @@ CREATE TABLE clicks (id INT) WITH (
 ```
 
 ## Flink versions
-All. Each mistake was tried with Flink 1.12 and its connectors, and with Flink 2.3 and the connectors for Kafka 5.0 and JDBC 4.0.
+All. The mistakes were tried with Flink 2.3 and the connectors for Kafka 5.0 and JDBC 4.0. Except for those with `avro` and
+`sink.delivery-guarantee`, they were also tried with Flink 1.12 and its connectors.
 Up to 1.16, Flink accepts `PRIMARY KEY` without `NOT ENFORCED` directly behind the type of a column.",
     check: Check::Config(check),
 };
@@ -64,12 +65,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 
 fn message_and_help(fault: &TableFault) -> (String, String) {
     let (cause, help) = match fault {
-        TableFault::UnsupportedOption { key, meant } => (
+        TableFault::UnsupportedOption { key, correction } => (
             format!("this table cannot have the option `{key}`"),
-            meant.as_ref().map_or_else(
-                || "delete the option".to_owned(),
-                |meant| format!("write `'{meant}'`"),
-            ),
+            correction_text(key, correction),
         ),
         TableFault::WrongValue { key, meant } => (
             format!("`{key}` cannot have this value"),
@@ -106,6 +104,26 @@ fn message_and_help(fault: &TableFault) -> (String, String) {
 
     let verb = failing_use_text(fault);
     (format!("{cause}: a job that {verb} the table fails"), help)
+}
+
+/// "write `'table-name'`"
+fn correction_text(key: &str, correction: &KeyCorrection) -> String {
+    match correction {
+        KeyCorrection::Rename(meant) => format!("write `'{meant}'`"),
+        KeyCorrection::Merge(meant) => {
+            format!("the table already has `{meant}`: give that option the value that you mean, and delete this one")
+        }
+        // Only `upsert-kafka` lacks these options.
+        KeyCorrection::Delete if key.starts_with("scan.startup.") => {
+            "delete the option; `upsert-kafka` then reads the topic from its beginning. Only `kafka` can start elsewhere".to_owned()
+        }
+        KeyCorrection::Delete if key == "key.fields" => {
+            "delete the option; the primary key then decides the key of the messages".to_owned()
+        }
+        KeyCorrection::Delete => {
+            "delete the option if the job can do without this setting; the connector or format of this table does not have it".to_owned()
+        }
+    }
 }
 
 /// `reads`, `writes` or `uses`.

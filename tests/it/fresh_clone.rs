@@ -118,6 +118,8 @@ fn a_script_only_prepares_the_directories_that_it_can_mean() {
     }
     for line in [
         "chmod 777 \"$1\"",
+        "chmod 777 $STATE/checkpoints",
+        "chown -R 9999 /home/$USER/shop",
         "chmod -R 777 ${HERE}/data/",
         "chown 9999 $HERE/d*",
     ] {

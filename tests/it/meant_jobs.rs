@@ -111,45 +111,43 @@ fn a_page_in_another_directory_submits_to_the_only_cluster() {
     for (other, expected) in [
         (("a.txt", ""), "jobs/README.md submits a job for PyFlink"),
         (("demo/one/compose.yaml", text.as_str()), ""),
-        (("tools/up.sh", "docker exec boss apt install python3"), ""),
+        (
+            (
+                "docs/setup.md",
+                "docker exec -it boss bash\napt-get install python3",
+            ),
+            "",
+        ),
+        (
+            (PAGE.0, &format!("docker run --name boss own\n{}", PAGE.1)),
+            "",
+        ),
     ] {
         assert_finding("MA026", &[("compose.yaml", &text), PAGE, other], expected);
     }
 }
 
 #[test]
-fn a_script_submits_a_jar_that_nothing_brings() {
-    const SUBMIT: &str = "docker compose exec boss flink run /opt/flink/jobs/orders.jar";
-    const MISSING: &str = "/opt/flink/jobs/orders.jar";
+fn a_table_that_calls_a_service_is_meant_for_the_cluster() {
+    const OLD_LINE: &str = "-- 'properties.bootstrap.servers' = 'broker:9092'";
 
-    let text = cluster("");
-    for (name, line, expected) in [
-        ("up.sh", "", MISSING),
-        ("up.sh", "JAR=\"$ROOT/target/orders.jar\"", MISSING),
+    for (host, fields, expected) in [
         (
-            "up.sh",
-            "docker compose cp \"$JAR\" boss:/opt/flink/jobs/",
+            "broker",
+            "image: own/kafka",
+            "a.sql uses the connector kafka",
+        ),
+        ("localhost", "image: own/kafka", ""),
+        ("broker", "image: own/kafka, volumes: ['./sql:/sql']", ""),
+        (
+            "broker",
+            "image: own/kafka}\n  sql-client: {image: own/client",
             "",
         ),
-        ("up.sh", "docker compose exec boss wget $URL/orders.jar", ""),
-        ("README.md", "", ""),
     ] {
-        let script = format!("{line}\n{SUBMIT}\n");
-        let files = [("compose.yaml", text.as_str()), (name, &script)];
-        assert_finding("MA026", &files, expected);
-    }
-}
-
-#[test]
-fn a_table_that_calls_a_service_is_meant_for_the_cluster() {
-    for (host, volumes, expected) in [
-        ("broker", "[]", "a.sql uses the connector kafka"),
-        ("localhost", "[]", ""),
-        ("broker", "['./sql:/sql']", ""),
-    ] {
-        let text = cluster("") + &format!("  broker: {{image: own/kafka, volumes: {volumes}}}\n");
+        let text = cluster("") + &format!("  broker: {{{fields}}}\n");
         let sql = format!(
-            "CREATE TABLE a (id INT) WITH ('connector' = 'kafka', 'properties.bootstrap.servers' = '{host}:9092');"
+            "{OLD_LINE}\nCREATE TABLE a (id INT) WITH ('connector' = 'kafka', 'properties.bootstrap.servers' = '{host}:9092');"
         );
         let files = [("compose.yaml", text.as_str()), ("sql/a.sql", &sql)];
         assert_finding("MA025", &files, expected);

@@ -52,7 +52,12 @@ fn has_open_path(line: &str, directory: &str) -> bool {
         let is_fixed = last
             .chars()
             .all(|c| c.is_alphanumeric() || "-_.".contains(c));
-        !is_fixed || directory.split('/').any(|part| part == last)
+        // In `$STATE/checkpoints`, the variable can be the directory itself.
+        let has_fixed_parent = path.trim_end_matches('/').matches('/').count() > 1;
+        !is_fixed
+            || !has_fixed_parent
+            || line.contains(" -R")
+            || directory.split('/').any(|part| part == last)
     };
 
     let mut paths = line.split_whitespace().filter(|word| word.contains('$'));

@@ -17,6 +17,7 @@ use crate::config::manifest::{
     file_name, is_directory_for_jars, is_host_directory,
 };
 use crate::config::source::line_spans;
+use crate::flink::job_source::without_comments;
 use crate::io::ConfigFile;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -267,18 +268,21 @@ fn submitted_unmet_needs(
     })
 }
 
-/// True for a file with SQL whose `properties.bootstrap.servers` is one of the services, if none of them
-/// gets the file.
-fn calls_kafka_service(job: &Path, services: &[&DescribedContainer]) -> bool {
-    let mut given = services.iter().flat_map(|service| &service.host_paths);
-    if !has_extension(job, &["sql"]) || given.any(|path| job.starts_with(path)) {
+/// True for a file with SQL that calls one of the `others` as its Kafka. False if one of these
+/// services can run the file with jars of its own.
+fn calls_kafka_service(job: &Path, others: &[&DescribedContainer]) -> bool {
+    let may_run_job = |service: &&DescribedContainer| {
+        contains_any(&service.service, &["client", "flink", "gateway", "sql-"])
+            || service.host_paths.iter().any(|path| job.starts_with(path))
+    };
+    if !has_extension(job, &["sql"]) || others.iter().any(may_run_job) {
         return false;
     }
 
-    let sql = read_text(job).unwrap_or_default();
+    let sql = without_comments(&read_text(job).unwrap_or_default());
     let values = sql.split("'properties.bootstrap.servers'").skip(1);
     let mut hosts = values.filter_map(|rest| rest.split('\'').nth(1)?.split(':').next());
-    hosts.any(|host| services.iter().any(|service| service.service == host))
+    hosts.any(|host| others.iter().any(|service| service.service == host))
 }
 
 /// Reports a job that needs a jar which neither its image nor any file of the repository names.

@@ -2,7 +2,7 @@
 //! a mounted directory lacks.
 
 use super::containers::{DescribedContainer, normalized, read_text};
-use super::exercise::{is_page, may_be_exercise, script_text};
+use super::exercise::{may_be_exercise, script_text};
 use super::files_around::has_word;
 use super::image_files::{ImageFiles, Presence, maven_names_differ, maven_version_differs};
 use super::image_source::ImageSource;
@@ -110,9 +110,7 @@ pub(super) fn misnamed_job(
         absent_mounted_file(container, &path)
             .is_some_and(|on_host| is_built_under_other_name(file, &on_host))
     } else {
-        // A page can expect its reader to bring the job.
-        let is_expected = !is_page(script) || gets_files_beside(container, &path);
-        is_expected && is_absent_from_image(file, container, image, &path)
+        is_absent_from_image(file, container, image, &path)
     };
     if !is_absent || may_arrive_later(file, container, file_name(&path)) {
         return None;
@@ -278,9 +276,10 @@ fn is_absent_from_image(
     image: Option<BuiltImage>,
     path: &str,
 ) -> bool {
-    image.map_or(container.has_official_image, |built| {
-        find_in_image(file, container, built, path) == Some(Presence::Absent)
-    })
+    gets_files_beside(container, path)
+        && image.map_or(container.has_official_image, |built| {
+            find_in_image(file, container, built, path) == Some(Presence::Absent)
+        })
 }
 
 /// `jobs/orders-1.0.jar` for a missing `jobs/shop-1.0.jar`, if the repository has and builds the
@@ -377,20 +376,9 @@ fn may_arrive_later(file: &ConfigFile, container: &DescribedContainer, name: &st
                 .or_else(|| line.rsplit_once("standalone-job "))
                 .map_or(line, |(before, _)| before);
             before_client.contains(name)
-                && !is_path_of_build(before_client)
                 && !before_client.starts_with("-py")
                 && !is_known_copy(line)
                 || contains_any(line, &["docker", "compose", "podman", "target/", "$("])
                     && ["cp", "mv"].iter().any(|word| has_word(line, word))
         })
-}
-
-/// True for `JAR="$ROOT/target/orders.jar"`, which brings no file anywhere.
-fn is_path_of_build(line: &str) -> bool {
-    let assignment = line.trim_start_matches("set ").split_once('=');
-    assignment.is_some_and(|(name, value)| {
-        name.chars().all(|c| c.is_ascii_uppercase() || c == '_')
-            && contains_any(value, &["target/", "target\\"])
-            && !value.contains([' ', ':'])
-    })
 }

@@ -355,7 +355,7 @@ fn exec_lines(file: &ConfigFile, compose_file: &Path) -> Vec<(PathBuf, String)> 
             && contains_any(line, &["flink run", "sql-client.sh", "python "])
     };
     let mut all: Vec<_> = files_around(compose_file, &file.bounds, is_script).collect();
-    all.extend(distant_scripts(file, &all));
+    all.extend(distant_pages(file, &all));
 
     let scripts = all.into_iter().filter_map(|(path, text)| {
         let joined = text.replace('\r', "").replace("\\\n", " ");
@@ -382,23 +382,34 @@ fn exec_lines(file: &ConfigFile, compose_file: &Path) -> Vec<(PathBuf, String)> 
     found
 }
 
-/// The other scripts and pages of a repository, if it has only one cluster. The checks only look for
-/// preparations in the `near` ones, so this is empty if another one can prepare a container.
-fn distant_scripts(file: &ConfigFile, near: &[(PathBuf, String)]) -> Vec<(PathBuf, String)> {
+/// The READMEs in the other directories of a repository with only one cluster. `near` are the files
+/// around the compose file.
+fn distant_pages(file: &ConfigFile, near: &[(PathBuf, String)]) -> Vec<(PathBuf, String)> {
+    const OTHER_CLUSTER_TEXTS: [&str; 6] = [
+        "DOCKER_HOST",
+        "compose -f",
+        "docker run",
+        "image:",
+        "podman run",
+        "ssh ",
+    ];
+
     let texts = repository_root(file).and_then(|root| ProjectFiles::below(&root).texts(is_script));
     let mut distant = texts.unwrap_or_default();
-    distant.retain(|(path, _)| near.iter().all(|(other, _)| other != path));
+    distant.retain(|(path, text)| {
+        text.contains(" exec ") && near.iter().all(|(other, _)| other != path)
+    });
 
-    let prepares_container = |line: &str| {
-        line.contains("docker") && line.contains(" cp ")
-            || line.contains(" exec ") && contains_any(line, &["apt", "install", " ln "])
-    };
-    let mut lines = distant.iter().flat_map(|(_, text)| text.lines());
-    if lines.any(prepares_container) {
+    // The checks search only the near files for commands that add Python or a job to a container.
+    let may_prepare_container =
+        |text: &str| names_python(text) || contains_any(text, &[" cp ", "apt ", "apt-get "]);
+    if distant.iter().any(|(_, text)| may_prepare_container(text)) {
         return Vec::new();
     }
 
-    distant.retain(|(_, text)| text.contains(" exec ") && !names_python(text));
+    distant.retain(|(path, text)| {
+        path.ends_with("README.md") && !contains_any(text, &OTHER_CLUSTER_TEXTS)
+    });
     if distant.is_empty() || JobCode::around(file).cluster_directories.len() != 1 {
         return Vec::new();
     }

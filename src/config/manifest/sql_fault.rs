@@ -18,8 +18,10 @@ pub enum SqlFault {
 /// Why Flink cannot use a table whose statement it can parse.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum TableFault {
-    /// The table cannot have the option `key`. `meant` is `None` if no option replaces it.
-    UnsupportedOption { key: String, meant: Option<String> },
+    UnsupportedOption {
+        key: String,
+        correction: KeyCorrection,
+    },
     /// The option `key` has a value that is nearly `meant`.
     WrongValue { key: String, meant: &'static str },
     /// The table needs this option. With `cause`, it only needs it because of that other option.
@@ -37,4 +39,14 @@ pub enum TableFault {
     KeyWithoutUpdates,
     /// A table for `upsert-kafka` has no primary key.
     MissingKey,
+}
+
+/// What to do with a key that a table cannot have.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum KeyCorrection {
+    Rename(String),
+    /// The table already has the option that is meant.
+    Merge(String),
+    /// No option replaces it.
+    Delete,
 }

@@ -2,7 +2,7 @@
 
 use super::faults::MOST_PLACES;
 use super::statements::SqlStatement;
-use super::table_options::{KeyCorrection, TableOption, TableOptions, is_similar, letters_of};
+use super::table_options::{TableOption, TableOptions, are_similar, letters_of};
 use super::tokens::SqlToken;
 use crate::config::Span;
 use crate::config::manifest::TableFault;
@@ -98,10 +98,12 @@ pub(in crate::flink) fn table_faults(
     for table in statements.iter().filter(|table| !table.options.is_empty()) {
         faults.extend(enforced_key(&table.body, *oldest));
 
-        let options = TableOptions::of(table).filter(|options| options.all.len() <= MOST_OPTIONS);
+        let options = TableOptions::read(table).filter(|options| options.all.len() <= MOST_OPTIONS);
         if let Some(options) = options {
-            faults.extend(option_faults(&options, shows_whole_tables));
-            faults.extend(unfitting_key(&table.body, &options, shows_whole_tables));
+            let mut of_table = option_faults(&options);
+            of_table.extend(unfitting_key(&table.body, &options));
+            of_table.retain(|(_, fault)| shows_whole_tables || !is_about_missing_part(fault));
+            faults.extend(of_table);
         }
         if faults.len() >= MOST_PLACES {
             break;
@@ -110,34 +112,44 @@ pub(in crate::flink) fn table_faults(
     faults
 }
 
-/// True if `LIKE` or `ALTER TABLE` can give a table further options or a primary key.
+/// True if `LIKE`, `ALTER TABLE` or a placeholder behind a table can add options or a primary key.
 fn extends_table(tokens: &[SqlToken<'_>]) -> bool {
-    tokens.windows(3).any(|near| {
-        near[0].is("alter") && near[1].is("table") || near[1].is("like") && !near[2].is_string()
+    tokens.windows(2).any(|pair| {
+        pair[0].is("alter") && pair[1].is("table")
+            || pair[0].is("like") && !pair[1].is_string()
+            || pair[0].is(")") && is_placeholder(pair[1])
     })
 }
 
-fn option_faults(options: &TableOptions<'_>, shows_whole_table: bool) -> Vec<(Span, TableFault)> {
-    let wrong_key = |option: &TableOption<'_>| {
-        let meant = match options.correction_of(option.key)? {
-            KeyCorrection::Rename(meant) => Some(meant),
-            KeyCorrection::Delete => None,
-        };
-        let key = option.key.to_owned();
-        Some((option.place, TableFault::UnsupportedOption { key, meant }))
-    };
-    let mut faults: Vec<_> = options.all.iter().filter_map(wrong_key).collect();
+const fn is_about_missing_part(fault: &TableFault) -> bool {
+    matches!(
+        fault,
+        TableFault::MissingKey
+            | TableFault::MissingOption { .. }
+            | TableFault::MisspeltOption { .. }
+    )
+}
 
-    // An option with a wrong key is missing, too.
-    if faults.is_empty() && shows_whole_table && options.is_complete {
-        faults.extend(missing_option(options));
+fn option_faults(options: &TableOptions<'_>) -> Vec<(Span, TableFault)> {
+    let mut faults = Vec::new();
+    let mut has_wrong_key = false;
+
+    for option in &options.all {
+        if let Some(correction) = options.correction_of(option.key) {
+            let key = option.key.to_owned();
+            faults.push((
+                option.place,
+                TableFault::UnsupportedOption { key, correction },
+            ));
+            has_wrong_key = true;
+        } else if options.connector.value != "jdbc" {
+            faults.extend(wrong_value(option).or_else(|| contrary_option(option, options)));
+        }
     }
 
-    if options.connector.value != "jdbc" {
-        let is_right_key = |option: &&TableOption<'_>| options.correction_of(option.key).is_none();
-        let right_keys = || options.all.iter().filter(is_right_key);
-        faults.extend(right_keys().filter_map(wrong_value));
-        faults.extend(right_keys().find_map(|option| contrary_option(option, options)));
+    // An option with a wrong key is missing, too.
+    if !has_wrong_key && options.is_complete {
+        faults.extend(missing_option(options));
     }
     faults
 }
@@ -153,7 +165,7 @@ fn missing_option(options: &TableOptions<'_>) -> Option<(Span, TableFault)> {
         let misspelt = options
             .all
             .iter()
-            .find(|option| is_similar(option.key, key));
+            .find(|option| are_similar(&letters_of(option.key), &letters_of(key)));
         return Some(match misspelt {
             Some(option) => (option.place, TableFault::MisspeltOption { key }),
             None => (
@@ -249,22 +261,24 @@ fn enforced_key(columns: &[SqlToken<'_>], oldest: Version) -> Option<(Span, Tabl
 fn unfitting_key(
     columns: &[SqlToken<'_>],
     options: &TableOptions<'_>,
-    shows_whole_table: bool,
 ) -> Option<(Span, TableFault)> {
+    // A page can have `(<columns>)`, and a template a condition around the key.
+    let list_start = columns.iter().position(|token| token.is("("))?;
+    let mut pairs = columns[list_start..].windows(2);
+    if pairs.any(|pair| is_placeholder(pair[1]) || pair[0].is("( ,") && pair[1].is("<")) {
+        return None;
+    }
+
     match (options.connector.value, primary_key(columns)) {
         ("kafka", Some(index)) => FORMATS_WITHOUT_UPDATES
             .contains(&options.format()?)
             .then_some((columns[index].place, TableFault::KeyWithoutUpdates)),
-        ("upsert-kafka", None) => {
-            let list = columns.iter().skip_while(|token| !token.is("("));
-            (shows_whole_table && !list.copied().any(is_placeholder))
-                .then_some((options.connector.place, TableFault::MissingKey))
-        }
+        ("upsert-kafka", None) => Some((options.connector.place, TableFault::MissingKey)),
         _ => None,
     }
 }
 
-/// True for a token that a program or a template can replace by further columns.
+/// True for a token that a program or a template can replace by further text.
 fn is_placeholder(token: SqlToken<'_>) -> bool {
     token.text.starts_with(['"', '#', '$', '%', '.', '@', '{']) || token.text.contains("__")
 }

@@ -4,6 +4,9 @@
 use super::statements::SqlStatement;
 use super::tokens::SqlToken;
 use crate::config::Span;
+use crate::config::manifest::KeyCorrection;
+use std::collections::{HashMap, HashSet};
+use std::sync::LazyLock;
 use strsim::osa_distance;
 
 /// Each line has a connector or a format, and some of the keys that its oldest or newest release has.
@@ -60,23 +63,24 @@ pub(super) struct TableOptions<'a> {
     pub(super) is_complete: bool,
 }
 
-/// What to do with a wrong key.
-pub(super) enum KeyCorrection {
-    Rename(String),
-    Delete,
-}
-
 impl<'a> TableOptions<'a> {
-    pub(super) fn of(table: &SqlStatement<'a>) -> Option<Self> {
+    /// `None` for another connector.
+    pub(super) fn read(table: &SqlStatement<'a>) -> Option<Self> {
         let [_with, _open, list @ .., _close] = &table.options[..] else {
             return None;
         };
         let entries = || list.split(|token| token.is(","));
-        let all: Vec<TableOption<'a>> = entries().filter_map(read_option).collect();
-
-        let connector = *all.iter().find(|option| option.key == "connector")?;
+        let mut all: Vec<TableOption<'a>> = entries().filter_map(read_option).collect();
         let is_complete =
             all.len() == entries().count() && all.iter().all(|option| is_literal(option.key));
+
+        // Flink takes the last of several options with one key.
+        let mut keys = HashSet::new();
+        all.reverse();
+        all.retain(|option| keys.insert(option.key));
+        all.reverse();
+
+        let connector = *all.iter().find(|option| option.key == "connector")?;
         CONNECTORS.contains(&connector.value).then_some(Self {
             connector,
             all,
@@ -84,9 +88,8 @@ impl<'a> TableOptions<'a> {
         })
     }
 
-    /// Flink takes the last of several options with one key.
     pub(super) fn get(&self, key: &str) -> Option<TableOption<'a>> {
-        self.all.iter().rfind(|option| option.key == key).copied()
+        self.all.iter().find(|option| option.key == key).copied()
     }
 
     /// The format of the values of a topic.
@@ -118,7 +121,7 @@ impl<'a> TableOptions<'a> {
 
         match correction.or_else(nearly_right)? {
             KeyCorrection::Rename(meant) if self.get(&meant).is_some() => {
-                Some(KeyCorrection::Delete)
+                Some(KeyCorrection::Merge(meant))
             }
             correction => Some(correction),
         }
@@ -133,7 +136,7 @@ impl<'a> TableOptions<'a> {
             return Some(KeyCorrection::Rename(format!("properties.{setting}")));
         }
 
-        // The caller has found that the own connector lacks the key, so that one is `upsert-kafka`.
+        // A table for `kafka` can have these keys, so only one for `upsert-kafka` gets here with them.
         if key == "format" {
             Some(KeyCorrection::Rename("value.format".to_owned()))
         } else if has_key("kafka", key) {
@@ -156,8 +159,7 @@ impl<'a> TableOptions<'a> {
             .find_map(|side| key.strip_prefix(side));
         let (named_format, name) = without_side.unwrap_or(key).split_once('.')?;
         let is_of_table = formats().any(|(_, format)| format == named_format);
-        let is_format =
-            keys_of(named_format).next().is_some() && !CONNECTORS.contains(&named_format);
+        let is_format = !keys_of(named_format).is_empty() && !CONNECTORS.contains(&named_format);
         if !is_of_table && !is_format {
             return None;
         }
@@ -175,7 +177,7 @@ impl<'a> TableOptions<'a> {
         if format == named_format || has_key(format, name) {
             Some(KeyCorrection::Rename(format!("{side}{format}.{name}")))
         } else {
-            keys_of(format).next().map(|_| KeyCorrection::Delete)
+            keys_of(format).first().map(|_| KeyCorrection::Delete)
         }
     }
 }
@@ -197,27 +199,45 @@ pub(super) fn is_literal(text: &str) -> bool {
     text.chars().all(is_plain) && text.contains(char::is_lowercase) && !text.contains("__")
 }
 
-/// `name` is that of a connector or a format.
-fn keys_of(name: &str) -> impl Iterator<Item = &'static str> {
-    let rows = KNOWN_KEYS.lines().filter_map(|line| line.split_once('\t'));
-    rows.filter(move |(owner, _)| *owner == name)
-        .flat_map(|(_, keys)| keys.split(' '))
+struct KnownKey {
+    key: &'static str,
+    /// The result of [`letters_of`].
+    letters: String,
+}
+
+/// `name` is that of a connector or a format. Empty for one that fctl does not know.
+fn keys_of(name: &str) -> &'static [KnownKey] {
+    static KEYS: LazyLock<HashMap<&str, Vec<KnownKey>>> = LazyLock::new(|| {
+        let mut all: HashMap<&str, Vec<KnownKey>> = HashMap::new();
+        for (name, keys) in KNOWN_KEYS.lines().filter_map(|line| line.split_once('\t')) {
+            let known = keys.split(' ').map(|key| KnownKey {
+                key,
+                letters: letters_of(key),
+            });
+            all.entry(name).or_default().extend(known);
+        }
+        all
+    });
+    KEYS.get(name).map_or(&[], Vec::as_slice)
 }
 
 fn has_key(name: &str, key: &str) -> bool {
-    keys_of(name).any(|known| known == key)
+    keys_of(name).iter().any(|known| known.key == key)
 }
 
-/// `name` is that of a connector or a format.
+/// The key of a connector or format that differs from `key` only in signs, case and one letter.
 fn similar_key(name: &str, key: &str) -> Option<&'static str> {
-    keys_of(name).find(|known| is_similar(key, known))
+    let letters = letters_of(key);
+    let mut known = keys_of(name).iter();
+    let similar = known.find(|known| are_similar(&letters, &known.letters))?;
+    Some(similar.key)
 }
 
-/// True if `key` differs from `known` only in signs, case and one letter.
-pub(super) fn is_similar(key: &str, known: &str) -> bool {
+/// True if two results of [`letters_of`] differ in at most one letter. `url` is too short for that.
+pub(super) fn are_similar(letters: &str, known: &str) -> bool {
     known.len() > "url".len()
-        && key.len() <= LONGEST_KEY
-        && osa_distance(&letters_of(key), &letters_of(known)) <= 1
+        && letters.len().abs_diff(known.len()) <= 1
+        && osa_distance(letters, known) <= 1
 }
 
 /// `iso8601` for `ISO-8601`.
