@@ -51,6 +51,7 @@ fn tables_that_can_work_have_no_finding() {
         create_table("connector=jdbc connector=datagen rows-per-second=1 number-of-rows=1"),
         create_table("UPSERT").replace("a INT", "<columns>"),
         create_table("KEY KAFKA format=json").replace(", PRIMARY", "{% if a %}, PRIMARY"),
+        create_table("KEY KAFKA format=json").replace("'topic'", "{% if a %} 'topic'"),
         create_table("connector=kafka topic=a"),
         with_placeholder("KAFKA", "WITH ("),
         with_placeholder("UPSERT", "a INT"),

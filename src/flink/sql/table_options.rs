@@ -18,8 +18,8 @@ const CONNECTORS: [&str; 3] = ["jdbc", "kafka", "upsert-kafka"];
 
 /// Each option that names a format, with the text in front of that format's own options.
 const FORMAT_KEYS: [(&str, &str); 3] = [
-    ("value.format", "value."),
     ("format", ""),
+    ("value.format", "value."),
     ("key.format", "key."),
 ];
 
@@ -64,11 +64,18 @@ pub(super) struct TableOptions<'a> {
 }
 
 impl<'a> TableOptions<'a> {
-    /// `None` for another connector.
+    /// `None` for another connector, and for a template that chooses between options.
     pub(super) fn read(table: &SqlStatement<'a>) -> Option<Self> {
         let [_with, _open, list @ .., _close] = &table.options[..] else {
             return None;
         };
+        if list
+            .iter()
+            .any(|token| token.text.starts_with("{%") || token.text.starts_with("{{-"))
+        {
+            return None;
+        }
+
         let entries = || list.split(|token| token.is(","));
         let mut all: Vec<TableOption<'a>> = entries().filter_map(read_option).collect();
         let is_complete =
