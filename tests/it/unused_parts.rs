@@ -46,7 +46,10 @@ fn only_task_managers_have_the_restart_strategy() {
         in_compose("XF006", &format!("{for_task_manager}{client}"), &[]),
         NONE
     );
-    let override_file = ("compose.override.yaml", "services: {}");
+    let override_file = (
+        "compose.override.yaml",
+        "services: {jobmanager: {env_file: a.env}}",
+    );
     assert_eq!(
         in_compose("XF006", &for_task_manager, &[override_file]),
         NONE
