@@ -5,6 +5,7 @@ use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU16, Ordering};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 /// The doors that Flink and Kryo need in Java 17 (the set of the default configuration of 1.20).
@@ -73,33 +74,76 @@ pub(crate) fn port() -> u16 {
 /// A process of a test.
 #[derive(Debug)]
 pub(crate) struct Process {
-    child: Child,
+    run: Mutex<ProcessRun>,
+    command: Command,
     pub(crate) log: PathBuf,
+}
+
+/// The latest start of a [`Process`].
+#[derive(Debug)]
+struct ProcessRun {
+    child: Child,
     /// Length of the log at its start.
     from: u64,
 }
 
-impl Process {
-    /// Starts it with its output in `log`, appended to.
-    pub(crate) fn start(command: &mut Command, log: PathBuf) -> Self {
+impl ProcessRun {
+    fn start(command: &mut Command, log: &Path) -> Self {
         let out = std::fs::OpenOptions::new()
             .create(true)
             .append(true)
-            .open(&log)
+            .open(log)
             .expect("a log");
         let from = out.metadata().expect("a length").len();
+
         let child = command
             .stdin(Stdio::null())
             .stderr(Stdio::from(out.try_clone().expect("a handle")))
             .stdout(Stdio::from(out))
             .spawn()
             .expect("the process starts");
-        Self { child, log, from }
+        Self { child, from }
+    }
+}
+
+/// A command with the same program, arguments, added variables and directory.
+fn copy_of(command: &Command) -> Command {
+    let variables = command.get_envs();
+    let mut copy = Command::new(command.get_program());
+    copy.args(command.get_args())
+        .envs(variables.filter_map(|(name, value)| Some((name, value?))));
+    if let Some(directory) = command.get_current_dir() {
+        copy.current_dir(directory);
+    }
+    copy
+}
+
+impl Process {
+    /// Starts it with its output in `log`, appended to.
+    pub(crate) fn start(command: &mut Command, log: PathBuf) -> Self {
+        Self {
+            run: Mutex::new(ProcessRun::start(command, &log)),
+            command: copy_of(command),
+            log,
+        }
+    }
+
+    /// Starts the same command again if the process has exited.
+    pub(crate) fn restart_if_exited(&self) {
+        let mut run = self.run();
+        if !matches!(run.child.try_wait(), Ok(None)) {
+            *run = ProcessRun::start(&mut copy_of(&self.command), &self.log);
+        }
+    }
+
+    /// A failed test must still be able to end its processes.
+    fn run(&self) -> MutexGuard<'_, ProcessRun> {
+        self.run.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Its number.
     pub(crate) fn id(&self) -> u32 {
-        self.child.id()
+        self.run().child.id()
     }
 
     /// What it logged so far.
@@ -110,13 +154,13 @@ impl Process {
     /// What this process logged, without those that had the log before.
     pub(crate) fn own_log(&self) -> String {
         let bytes = std::fs::read(&self.log).expect("a log");
-        let from = usize::try_from(self.from).expect("a length");
+        let from = usize::try_from(self.run().from).expect("a length");
         String::from_utf8_lossy(&bytes[from..]).into_owned()
     }
 
     /// Sends a signal, for example `STOP`, to this process and no other.
     pub(crate) fn signal(&self, name: &str) {
-        let pid = self.child.id().to_string();
+        let pid = self.run().child.id().to_string();
         let sent = Command::new("kill")
             .args([&format!("-{name}"), &pid])
             .status();
@@ -125,13 +169,13 @@ impl Process {
 
     /// Ends it at once, as a crash does.
     pub(crate) fn kill(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+        let _ = self.run().child.kill();
+        let _ = self.run().child.wait();
     }
 
     /// True while it runs.
     pub(crate) fn lives(&mut self) -> bool {
-        matches!(self.child.try_wait(), Ok(None))
+        matches!(self.run().child.try_wait(), Ok(None))
     }
 }
 

@@ -110,6 +110,11 @@ fn a_restart_of_the_standby_helps() {
     let mut scene = reported_stuck_standby("1.12.5", &zookeeper);
     scene.flink.restart_stuck_standby();
     scene.moves(&[]);
+
+    // After a repair, either JobManager can have led.
+    if scene.repaired.get() > 0 && scene.leader() != 0 {
+        scene.moves(&[]);
+    }
     assert_eq!(scene.leader(), 0);
 }
 

@@ -257,6 +257,9 @@ impl Scene {
         let left = self.fctl(&[&check[..], &[&self.conf]].concat()).rules();
         assert!(!left.contains(&"ST002".to_owned()), "{left:?}");
         self.repaired.set(self.repaired.get() + 1);
+
+        // Each JobManager that has led since the damage has crashed, or is about to.
+        self.settled_after_crashes();
     }
 
     /// The job runs from the checkpoint that was expected, or a newer one, and goes on with the next.
@@ -283,12 +286,33 @@ impl Scene {
     /// Waits until one leader has everything and the job runs: sessions end by themselves on a machine that is busy.
     pub(crate) fn settled(&self) {
         wait("a good leader", Duration::from_secs(90), || {
-            let args = ["leader", "status", "--fail-on", "error", "--format", "json"];
-            let status = self.fctl(&[&args[..], &["--conf", &self.conf]].concat());
-            let data = (status.code == 0).then(|| status.json()["data"].clone())?;
-            let runs = data["jobs"][0]["state"] == "RUNNING";
-            (runs && owners(&data).len() == 2).then_some(())
+            self.is_settled().then_some(())
         });
+    }
+
+    fn is_settled(&self) -> bool {
+        let args = ["leader", "status", "--fail-on", "error", "--format", "json"];
+        let status = self.fctl(&[&args[..], &["--conf", &self.conf]].concat());
+        if status.code != 0 {
+            return false;
+        }
+
+        let data = &status.json()["data"];
+        data["jobs"][0]["state"] == "RUNNING" && owners(data).len() == 2
+    }
+
+    /// As [`Self::settled`], but starts each JobManager again that exits, as an administrator would.
+    pub(crate) fn settled_after_crashes(&self) {
+        wait(
+            "a leader after the crashes",
+            Duration::from_secs(120),
+            || {
+                for manager in self.flink.managers.iter().flatten() {
+                    manager.restart_if_exited();
+                }
+                self.is_settled().then_some(())
+            },
+        );
     }
 
     /// A fresh checkpoint of its job is complete.
