@@ -1,7 +1,7 @@
 //! MA044: the options or the primary key of a table do not fit its connector.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, KeyCorrection, TableFault};
+use crate::config::manifest::{FaultKind, KeyCorrection, TableFault, TableUse};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -24,7 +24,7 @@ The same tables as MA033, in `.sql` files and in jobs for PyFlink. A primary key
 
 The rule does not report other unknown keys, because vendors and new releases add options. It reports nothing as missing if a
 placeholder can bring it, or if the file has `LIKE`, `ALTER TABLE` or a hint. It does not check whether the release of your connector
-already has an option.
+already has an option, nor options among which a template chooses with `{% if %}`. It reports the first 50 mistakes of a file.
 
 ## Why it matters
 Flink accepts most of these tables in `CREATE TABLE`. It only fails at the first statement that uses them, for example with
@@ -67,17 +67,18 @@ fn message_and_help(fault: &TableFault) -> (String, String) {
     let (cause, help) = match fault {
         TableFault::UnsupportedOption { key, correction } => (
             format!("this table cannot have the option `{key}`"),
-            correction_text(key, correction),
+            correction_text(correction),
         ),
-        TableFault::WrongValue { key, meant } => (
+        TableFault::WrongValue { key, meant, .. } => (
             format!("`{key}` cannot have this value"),
             format!("write `'{meant}'`"),
         ),
-        TableFault::MissingOption { key, cause } => (
-            cause.map_or_else(
-                || format!("this table lacks the option `{key}`"),
-                |cause| format!("with this `{cause}`, the table also needs `{key}`"),
-            ),
+        TableFault::MissingOption { key } => (
+            format!("this table lacks the option `{key}`"),
+            format!("add the option `'{key}'`"),
+        ),
+        TableFault::MissingCompanion { key, cause, .. } => (
+            format!("with this `{cause}`, the table also needs `{key}`"),
             format!("add the option `'{key}'`"),
         ),
         TableFault::MisspeltOption { key } => (
@@ -102,37 +103,29 @@ fn message_and_help(fault: &TableFault) -> (String, String) {
         ),
     };
 
-    let verb = failing_use_text(fault);
+    let verb = match fault.failing_use() {
+        TableUse::Reading => "reads",
+        TableUse::Writing => "writes",
+        TableUse::Any => "uses",
+    };
     (format!("{cause}: a job that {verb} the table fails"), help)
 }
 
 /// "write `'table-name'`"
-fn correction_text(key: &str, correction: &KeyCorrection) -> String {
+fn correction_text(correction: &KeyCorrection) -> String {
     match correction {
         KeyCorrection::Rename(meant) => format!("write `'{meant}'`"),
         KeyCorrection::Merge(meant) => {
             format!("the table already has `{meant}`: give that option the value that you mean, and delete this one")
         }
-        // Only `upsert-kafka` lacks these options.
-        KeyCorrection::Delete if key.starts_with("scan.startup.") => {
+        KeyCorrection::ReadFromBeginning => {
             "delete the option; `upsert-kafka` then reads the topic from its beginning. Only `kafka` can start elsewhere".to_owned()
         }
-        KeyCorrection::Delete if key == "key.fields" => {
+        KeyCorrection::UsePrimaryKey => {
             "delete the option; the primary key then decides the key of the messages".to_owned()
         }
         KeyCorrection::Delete => {
             "delete the option if the job can do without this setting; the connector or format of this table does not have it".to_owned()
         }
-    }
-}
-
-/// `reads`, `writes` or `uses`.
-fn failing_use_text(fault: &TableFault) -> &'static str {
-    match fault {
-        TableFault::ContraryOptions => "reads",
-        TableFault::WrongValue { key, .. } if key.starts_with("scan.") => "reads",
-        TableFault::MissingOption { key, .. } if key.starts_with("scan.") => "reads",
-        TableFault::MissingOption { key, .. } if key.starts_with("sink.") => "writes",
-        _ => "uses",
     }
 }

@@ -31,6 +31,31 @@ fn a_job_in_python_has_tables_too() {
 }
 
 #[test]
+fn a_table_can_have_any_number_of_options() {
+    let others: Vec<String> = (0..5_000)
+        .map(|index| format!("properties.a{index}=b"))
+        .collect();
+    let sql = create_table(&format!("KAFKA {}", others.join(" ")));
+    assert_finding(
+        "MA044",
+        &[("a.sql", &sql), CONFIG],
+        "lacks the option `format`",
+    );
+}
+
+#[test]
+fn a_file_has_at_most_50_findings() {
+    let keys: Vec<String> = (0..60).map(|index| format!("ssl.a{index}=b")).collect();
+    let sql = create_table(&format!("KAFKA format=json {}", keys.join(" ")));
+    assert_eq!(
+        findings(&[("a.sql", &sql), CONFIG])
+            .matches("MA044")
+            .count(),
+        50
+    );
+}
+
+#[test]
 fn tables_that_can_work_have_no_finding() {
     let with_placeholder = |line: &str, place: &str| {
         create_table(line).replacen(place, &format!("{place}{{more}} "), 1)

@@ -43,6 +43,9 @@ fn ask_tables(setup: Setup, lines: &[String]) -> Vec<String> {
 #[ignore = "needs Flink's jars: tests/run kafka"]
 fn flink_refuses_each_wrong_table_and_accepts_its_correction() {
     let (wrong, right): (Vec<_>, Vec<_>) = table_cases().into_iter().unzip();
+    let findings = include_str!("../../fixtures/sql-tables.out").lines();
+    let messages: Vec<&str> = findings.filter(|line| line.contains("MA044")).collect();
+    assert_eq!(messages.len(), wrong.len());
 
     for setup in [OLDEST, NEWEST] {
         let answers = ask_tables(setup, &[&wrong[..], &right[..]].concat());
@@ -52,21 +55,17 @@ fn flink_refuses_each_wrong_table_and_accepts_its_correction() {
             let (before, after) = (&of_wrong[index], &of_right[index]);
             let case = format!("Flink {}: {table}: {before}, then {after}", setup.0);
 
-            // The answers are for reading and for writing. The oldest connector lacks some options.
-            let has_any = |texts: &[&str]| texts.iter().any(|text| table.contains(text));
-            let is_unavailable = setup == OLDEST && has_any(&["avro", "delivery-guarantee"]);
-            let expected = if has_any(&[
-                "'json', 'scan.startup.mode'",
-                "fail-on-missing-field' = 'true",
-            ]) {
-                "no yes"
-            } else if has_any(&["'exactly-once'"]) {
-                "yes no"
-            } else {
-                "no no"
+            // The answers are for reading and for writing. The message says which of them fail.
+            let is_refused = match messages[index].rsplit_once("a job that ").expect("a use").1 {
+                "reads the table fails" => before.starts_with("no"),
+                "writes the table fails" => before.ends_with("no"),
+                _ => before == "no no",
             };
-            assert!(before == "no no" || before == expected, "{case}");
+            assert!(is_refused, "{case}");
 
+            // The oldest connector lacks some options and formats.
+            let is_unavailable =
+                setup == OLDEST && (table.contains("avro") || table.contains("delivery-guarantee"));
             let mut uses = before.split(' ').zip(after.split(' '));
             assert!(
                 is_unavailable || uses.any(|answers| answers == ("no", "yes")),

@@ -23,14 +23,24 @@ pub enum TableFault {
         correction: KeyCorrection,
     },
     /// The option `key` has a value that is nearly `meant`.
-    WrongValue { key: String, meant: &'static str },
-    /// The table needs this option. With `cause`, it only needs it because of that other option.
+    WrongValue {
+        key: String,
+        meant: &'static str,
+        failing_use: TableUse,
+    },
     MissingOption {
         key: &'static str,
-        cause: Option<&'static str>,
+    },
+    /// The table needs the option `key`, because it has the option `cause`.
+    MissingCompanion {
+        key: &'static str,
+        cause: &'static str,
+        failing_use: TableUse,
     },
     /// The table needs this option, and has one that is nearly called so.
-    MisspeltOption { key: &'static str },
+    MisspeltOption {
+        key: &'static str,
+    },
     /// `ignore-parse-errors` and `fail-on-missing-field` are both true.
     ContraryOptions,
     /// A primary key lacks `NOT ENFORCED`.
@@ -41,12 +51,36 @@ pub enum TableFault {
     MissingKey,
 }
 
+impl TableFault {
+    pub const fn failing_use(&self) -> TableUse {
+        match self {
+            Self::WrongValue { failing_use, .. } | Self::MissingCompanion { failing_use, .. } => {
+                *failing_use
+            }
+            Self::ContraryOptions => TableUse::Reading,
+            _ => TableUse::Any,
+        }
+    }
+}
+
+/// What a job does with a table.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum TableUse {
+    Reading,
+    Writing,
+    Any,
+}
+
 /// What to do with a key that a table cannot have.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum KeyCorrection {
     Rename(String),
     /// The table already has the option that is meant.
     Merge(String),
+    /// Delete an option for the start of `upsert-kafka`, which always reads the whole topic.
+    ReadFromBeginning,
+    /// Delete `key.fields`, for which `upsert-kafka` takes the primary key.
+    UsePrimaryKey,
     /// No option replaces it.
     Delete,
 }

@@ -5,6 +5,8 @@
 
 mod faults;
 mod passwords;
+mod placeholders;
+mod primary_keys;
 mod reserved;
 mod statements;
 mod table_faults;

@@ -1,21 +1,17 @@
-//! Finds options and primary keys with which Flink cannot use a table.
+//! Finds out why Flink cannot use a table: a wrong or missing option, or its primary key.
 
 use super::faults::MOST_PLACES;
+use super::placeholders::{has_placeholder, is_placeholder};
+use super::primary_keys::{enforced_key, unfitting_key};
 use super::statements::SqlStatement;
 use super::table_options::{TableOption, TableOptions, are_similar, letters_of};
 use super::tokens::SqlToken;
 use crate::config::Span;
-use crate::config::manifest::TableFault;
+use crate::config::manifest::{TableFault, TableUse};
 use crate::flink::Version;
-
-/// A table with more options was not written by people.
-const MOST_OPTIONS: usize = 200;
 
 /// A table with fewer options is a sketch, or a base for others.
 const FEWEST_OPTIONS: usize = 3;
-
-/// The formats whose messages can only add rows.
-const FORMATS_WITHOUT_UPDATES: [&str; 4] = ["avro", "csv", "json", "raw"];
 
 /// For each connector, the options that it needs. Either key of an inner list is enough.
 const REQUIRED_OPTIONS: [(&str, &[&[&str]]); 3] = [
@@ -46,6 +42,7 @@ struct Dependency {
     /// `None` for any value.
     value: Option<&'static str>,
     needed: &'static str,
+    failing_use: TableUse,
 }
 
 const DEPENDENCIES: [Dependency; 5] = [
@@ -54,30 +51,77 @@ const DEPENDENCIES: [Dependency; 5] = [
         key: "username",
         value: None,
         needed: "password",
+        failing_use: TableUse::Any,
     },
     Dependency {
         connector: "jdbc",
         key: "password",
         value: None,
         needed: "username",
+        failing_use: TableUse::Any,
     },
     Dependency {
         connector: "kafka",
         key: "key.format",
         value: None,
         needed: "key.fields",
+        failing_use: TableUse::Any,
     },
     Dependency {
         connector: "kafka",
         key: "scan.startup.mode",
         value: Some("timestamp"),
         needed: "scan.startup.timestamp-millis",
+        failing_use: TableUse::Reading,
     },
     Dependency {
         connector: "kafka",
         key: "sink.delivery-guarantee",
         value: Some("exactly-once"),
         needed: "sink.transactional-id-prefix",
+        failing_use: TableUse::Writing,
+    },
+];
+
+/// The values of an option that people often misspell.
+struct AllowedValues {
+    key: &'static str,
+    values: &'static [&'static str],
+    ignores_case: bool,
+    failing_use: TableUse,
+}
+
+impl AllowedValues {
+    /// The key of a format has a beginning such as `value.` or `debezium-`.
+    fn is_for(&self, key: &str) -> bool {
+        key == self.key || self.key.starts_with("json.") && key.ends_with(self.key)
+    }
+}
+
+const ALLOWED_VALUES: [AllowedValues; 3] = [
+    AllowedValues {
+        key: "json.timestamp-format.standard",
+        values: &["ISO-8601", "SQL"],
+        ignores_case: false,
+        failing_use: TableUse::Any,
+    },
+    // Flink 1.12 can still write such a table.
+    AllowedValues {
+        key: "scan.startup.mode",
+        values: &[
+            "earliest-offset",
+            "group-offsets",
+            "latest-offset",
+            "specific-offsets",
+        ],
+        ignores_case: true,
+        failing_use: TableUse::Reading,
+    },
+    AllowedValues {
+        key: "sink.delivery-guarantee",
+        values: &["at-least-once", "exactly-once"],
+        ignores_case: true,
+        failing_use: TableUse::Any,
     },
 ];
 
@@ -98,17 +142,15 @@ pub(in crate::flink) fn table_faults(
     for table in statements.iter().filter(|table| !table.options.is_empty()) {
         faults.extend(enforced_key(&table.body, *oldest));
 
-        let options = TableOptions::read(table).filter(|options| options.all.len() <= MOST_OPTIONS);
-        if let Some(options) = options {
+        if let Some(options) = TableOptions::read(table) {
             let mut of_table = option_faults(&options);
             of_table.extend(unfitting_key(&table.body, &options));
             of_table.retain(|(_, fault)| shows_whole_tables || !is_about_missing_part(fault));
             faults.extend(of_table);
         }
-        if faults.len() >= MOST_PLACES {
-            break;
-        }
     }
+
+    faults.truncate(MOST_PLACES);
     faults
 }
 
@@ -124,7 +166,8 @@ fn extends_table(tokens: &[SqlToken<'_>]) -> bool {
 const fn is_about_missing_part(fault: &TableFault) -> bool {
     matches!(
         fault,
-        TableFault::MissingKey
+        TableFault::MissingCompanion { .. }
+            | TableFault::MissingKey
             | TableFault::MissingOption { .. }
             | TableFault::MisspeltOption { .. }
     )
@@ -168,10 +211,7 @@ fn missing_option(options: &TableOptions<'_>) -> Option<(Span, TableFault)> {
             .find(|option| are_similar(&letters_of(option.key), &letters_of(key)));
         return Some(match misspelt {
             Some(option) => (option.place, TableFault::MisspeltOption { key }),
-            None => (
-                connector.place,
-                TableFault::MissingOption { key, cause: None },
-            ),
+            None => (connector.place, TableFault::MissingOption { key }),
         });
     }
 
@@ -180,9 +220,10 @@ fn missing_option(options: &TableOptions<'_>) -> Option<(Span, TableFault)> {
         let is_needed = dependency.connector == connector.value
             && dependency.value.is_none_or(|value| value == option.value);
 
-        let fault = TableFault::MissingOption {
+        let fault = TableFault::MissingCompanion {
             key: dependency.needed,
-            cause: Some(dependency.key),
+            cause: dependency.key,
+            failing_use: dependency.failing_use,
         };
         (is_needed && is_missing(&dependency.needed)).then_some((option.place, fault))
     })
@@ -192,33 +233,24 @@ fn missing_option(options: &TableOptions<'_>) -> Option<(Span, TableFault)> {
 fn wrong_value(option: &TableOption<'_>) -> Option<(Span, TableFault)> {
     const SHORTEST_BEGINNING: usize = "group".len();
 
-    let (allowed, ignores_case): (&[&'static str], bool) = match option.key {
-        "scan.startup.mode" => (
-            &[
-                "earliest-offset",
-                "group-offsets",
-                "latest-offset",
-                "specific-offsets",
-            ],
-            true,
-        ),
-        "sink.delivery-guarantee" => (&["at-least-once", "exactly-once"], true),
-        key if key.ends_with("json.timestamp-format.standard") => (&["ISO-8601", "SQL"], false),
-        _ => return None,
-    };
-
+    let allowed = ALLOWED_VALUES
+        .iter()
+        .find(|allowed| allowed.is_for(option.key))?;
     let value = option.value;
     let letters = letters_of(value);
-    let meant = allowed.iter().copied().find(|allowed| {
-        let right = letters_of(allowed);
+    let meant = allowed.values.iter().copied().find(|right_value| {
+        let right = letters_of(right_value);
         letters.trim_end_matches('s') == right.trim_end_matches('s')
             || letters.len() >= SHORTEST_BEGINNING && right.starts_with(&letters)
     })?;
 
-    let is_right = value == meant || ignores_case && value.eq_ignore_ascii_case(meant);
-    let has_placeholder = value.contains(['$', '%', '<', '@', '{']) || value.contains("__");
-    let key = option.key.to_owned();
-    (!is_right && !has_placeholder).then_some((option.place, TableFault::WrongValue { key, meant }))
+    let is_right = value == meant || allowed.ignores_case && value.eq_ignore_ascii_case(meant);
+    let fault = TableFault::WrongValue {
+        key: option.key.to_owned(),
+        meant,
+        failing_use: allowed.failing_use,
+    };
+    (!is_right && !has_placeholder(value)).then_some((option.place, fault))
 }
 
 /// Reports `json.fail-on-missing-field` beside `json.ignore-parse-errors`.
@@ -233,52 +265,4 @@ fn contrary_option(
         .iter()
         .all(|value| value.eq_ignore_ascii_case("true"));
     are_both_on.then_some((option.place, TableFault::ContraryOptions))
-}
-
-/// The index of `PRIMARY` in `PRIMARY KEY`.
-fn primary_key(columns: &[SqlToken<'_>]) -> Option<usize> {
-    let mut pairs = columns.windows(2);
-    pairs.position(|pair| pair[0].is("primary") && pair[1].is("key"))
-}
-
-/// Reports a primary key without `NOT ENFORCED`. `oldest` is the oldest Flink that can get the table.
-fn enforced_key(columns: &[SqlToken<'_>], oldest: Version) -> Option<(Span, TableFault)> {
-    let index = primary_key(columns)?;
-    let next = match &columns[index + 2..] {
-        [open, list @ ..] if open.is("(") => {
-            list.iter().skip_while(|token| !token.is(")")).nth(1)?
-        }
-        // Older versions accept `id INT PRIMARY KEY`.
-        [next, ..] if oldest >= Version::V1_17 => next,
-        _ => return None,
-    };
-
-    next.is(", ) enforced")
-        .then_some((columns[index].place, TableFault::EnforcedKey))
-}
-
-/// Reports a primary key that the connector refuses, or a missing one that it needs.
-fn unfitting_key(
-    columns: &[SqlToken<'_>],
-    options: &TableOptions<'_>,
-) -> Option<(Span, TableFault)> {
-    // A page can have `(<columns>)`, and a template a condition around the key.
-    let list_start = columns.iter().position(|token| token.is("("))?;
-    let mut pairs = columns[list_start..].windows(2);
-    if pairs.any(|pair| is_placeholder(pair[1]) || pair[0].is("( ,") && pair[1].is("<")) {
-        return None;
-    }
-
-    match (options.connector.value, primary_key(columns)) {
-        ("kafka", Some(index)) => FORMATS_WITHOUT_UPDATES
-            .contains(&options.format()?)
-            .then_some((columns[index].place, TableFault::KeyWithoutUpdates)),
-        ("upsert-kafka", None) => Some((options.connector.place, TableFault::MissingKey)),
-        _ => None,
-    }
-}
-
-/// True for a token that a program or a template can replace by further text.
-fn is_placeholder(token: SqlToken<'_>) -> bool {
-    token.text.starts_with(['"', '#', '$', '%', '.', '@', '{']) || token.text.contains("__")
 }

@@ -1,11 +1,12 @@
 //! Finds the option that a wrong key of a table means. Vendors and new releases add options, so a key
 //! is only wrong if it is a known one in another spelling or at the wrong place.
 
+use super::placeholders::{is_literal, is_template_action};
 use super::statements::SqlStatement;
 use super::tokens::SqlToken;
 use crate::config::Span;
 use crate::config::manifest::KeyCorrection;
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::sync::LazyLock;
 use strsim::osa_distance;
 
@@ -59,6 +60,7 @@ pub(super) struct TableOption<'a> {
 pub(super) struct TableOptions<'a> {
     pub(super) connector: TableOption<'a>,
     pub(super) all: Vec<TableOption<'a>>,
+    by_key: HashMap<&'a str, TableOption<'a>>,
     /// False if a placeholder can bring further options.
     pub(super) is_complete: bool,
 }
@@ -69,10 +71,7 @@ impl<'a> TableOptions<'a> {
         let [_with, _open, list @ .., _close] = &table.options[..] else {
             return None;
         };
-        if list
-            .iter()
-            .any(|token| token.text.starts_with("{%") || token.text.starts_with("{{-"))
-        {
+        if list.iter().copied().any(is_template_action) {
             return None;
         }
 
@@ -82,21 +81,24 @@ impl<'a> TableOptions<'a> {
             all.len() == entries().count() && all.iter().all(|option| is_literal(option.key));
 
         // Flink takes the last of several options with one key.
-        let mut keys = HashSet::new();
-        all.reverse();
-        all.retain(|option| keys.insert(option.key));
-        all.reverse();
+        let by_key: HashMap<_, _> = all.iter().map(|option| (option.key, *option)).collect();
+        all.retain(|option| {
+            by_key
+                .get(option.key)
+                .is_some_and(|last| last.place == option.place)
+        });
 
-        let connector = *all.iter().find(|option| option.key == "connector")?;
+        let connector = *by_key.get("connector")?;
         CONNECTORS.contains(&connector.value).then_some(Self {
             connector,
             all,
+            by_key,
             is_complete,
         })
     }
 
     pub(super) fn get(&self, key: &str) -> Option<TableOption<'a>> {
-        self.all.iter().find(|option| option.key == key).copied()
+        self.by_key.get(key).copied()
     }
 
     /// The format of the values of a topic.
@@ -144,12 +146,12 @@ impl<'a> TableOptions<'a> {
         }
 
         // A table for `kafka` can have these keys, so only one for `upsert-kafka` gets here with them.
-        if key == "format" {
-            Some(KeyCorrection::Rename("value.format".to_owned()))
-        } else if has_key("kafka", key) {
-            Some(KeyCorrection::Delete)
-        } else {
-            self.correction_for_format(key)
+        match key {
+            "format" => Some(KeyCorrection::Rename("value.format".to_owned())),
+            "key.fields" => Some(KeyCorrection::UsePrimaryKey),
+            _ if !has_key("kafka", key) => self.correction_for_format(key),
+            _ if key.starts_with("scan.startup.") => Some(KeyCorrection::ReadFromBeginning),
+            _ => Some(KeyCorrection::Delete),
         }
     }
 
@@ -198,12 +200,6 @@ fn read_option<'a>(entry: &[SqlToken<'a>]) -> Option<TableOption<'a>> {
         value: value.text.trim_matches('\''),
         place: key.place,
     })
-}
-
-/// False for a text with a placeholder, such as `{format}`, `${FORMAT}` or `__FORMAT__`.
-pub(super) fn is_literal(text: &str) -> bool {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || ".-_".contains(c);
-    text.chars().all(is_plain) && text.contains(char::is_lowercase) && !text.contains("__")
 }
 
 struct KnownKey {
