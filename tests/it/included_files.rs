@@ -338,23 +338,3 @@ fn a_line_that_names_one_file_twice_merges_nothing() {
         );
     }
 }
-
-#[test]
-fn an_override_file_for_other_services_hides_no_fault_of_flink() {
-    const CLIENT: &str =
-        "  client: {image: 'flink:1.20.1', command: 'flink run /a.jar'}\n  web: {image: nginx}\n";
-
-    let text = crate::setup_faults::cluster("") + CLIENT;
-    for (service, expected) in [
-        ("web: {ports: ['80:80']}", "it submits no job"),
-        ("client: {env_file: a.env}", ""),
-        ("web: {extends: {file: a.yaml, service: a}}", ""),
-    ] {
-        let other = format!("services:\n  {service}\n");
-        let files = [
-            ("compose.yaml", text.as_str()),
-            ("compose.override.yaml", &other),
-        ];
-        assert_finding("XF009", &files, expected);
-    }
-}

@@ -129,6 +129,7 @@ mod other_setups;
 mod other_spellings;
 mod other_tools;
 mod overlooked_setups;
+mod override_files;
 mod own_builds;
 mod own_images;
 mod paths;

@@ -4,8 +4,8 @@
 
 use super::cluster_slots::given_options;
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::exercise::script_text;
 use super::repository_lines::may_have_line;
+use super::script_name::script_text;
 use super::service_file::ServiceFile;
 use crate::config::manifest::{JobClient, JobFault, SubmitCommand, contains_any};
 use crate::flink::Version;

@@ -13,6 +13,7 @@ use super::env_file::{missing_env_file, published_secret};
 use super::failing_build::{check_builds, other_version};
 use super::file_text::FileText;
 use super::files_around::{any_file_around, is_script};
+use super::flink_override::{is_only_about_flink, may_override_flink};
 use super::hidden_defaults::hidden_defaults;
 use super::hidden_jars::{lacks_flink, lacks_flink_jars};
 use super::idle_entrypoint::{ending_default_command, idle_entrypoint};
@@ -24,7 +25,6 @@ use super::job_directory::job_directory_fault;
 use super::listed_file::is_listed;
 use super::merged_compose::{
     is_included_from_above, is_used_alone, may_be_overridden, may_get_more_services,
-    may_override_flink,
 };
 use super::missing_jars::missing_jar;
 use super::missing_paths::{
@@ -77,7 +77,7 @@ pub(super) fn remove_refuted_faults(
     let is_true = |fault: &ContainerFault| {
         let can_be_removed = || match &path {
             Some(path) if is_only_about_flink(&fault.kind) => {
-                *is_overridden && may_change_flink(path, bounds)
+                *is_overridden && may_override_flink(path, bounds)
             }
             _ => *is_overridden,
         };
@@ -317,32 +317,6 @@ fn holds_on_host(path: Option<&Path>, kind: &FaultKind, bounds: &Bounds) -> Opti
         _ => return None,
     };
     Some(holds)
-}
-
-/// True for a fault that no change of another service than Flink's can remove.
-const fn is_only_about_flink(kind: &FaultKind) -> bool {
-    matches!(
-        kind,
-        FaultKind::ClientWithoutAddress { .. }
-            | FaultKind::ClientWithoutInterval { .. }
-            | FaultKind::ClosedWebPort { .. }
-            | FaultKind::EarlyHeartbeatTimeout(_)
-            | FaultKind::GatewayWithoutAddress
-            | FaultKind::NamelessJobManager { .. }
-            | FaultKind::NoAddress { .. }
-            | FaultKind::StrategyOfTaskManager { .. }
-            | FaultKind::WrongContainer { .. }
-    )
-}
-
-/// True if another file can change a service of Flink. `path` is the real path of the compose file.
-fn may_change_flink(path: &Path, bounds: &Bounds) -> bool {
-    let services = services_of(path, bounds);
-    let of_flink = services.iter().filter(|service| {
-        service.role.is_some() || service.image.is_some() || service.has_official_image
-    });
-    let names: Vec<&str> = of_flink.map(|service| service.service.as_str()).collect();
-    may_override_flink(path, &names, bounds)
 }
 
 /// True for a fault that holds unless another file changes the services.

@@ -27,7 +27,8 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
             let is_named = line.contains(name) || is_in_loop && line.contains('$');
             let is_creation = line.contains("mkdir") && is_named && !line.contains("RUN");
             let is_below = line.contains(" -R") && top.is_some_and(|top| has_word(line, top));
-            let may_be_meant = has_open_path(line, directory) || line.ends_with('.') || is_below;
+            let may_be_meant =
+                may_name_through_variable(line, directory) || line.ends_with('.') || is_below;
             // A step of a Dockerfile cannot change a directory of the host.
             is_creation || is_change && (is_named || may_be_meant && !line.starts_with("RUN "))
         })
@@ -46,7 +47,7 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
 
 /// True if a command has a path with a variable that can stand for `directory` or one above it.
 /// `$HERE/data/mysql` cannot stand for `./data/flink`.
-fn has_open_path(line: &str, directory: &str) -> bool {
+fn may_name_through_variable(line: &str, directory: &str) -> bool {
     let can_be_meant = |path: &str| {
         let last = file_name(path.trim_end_matches(['"', '\'', '/', ';', '.', '\\']));
         let is_fixed = last

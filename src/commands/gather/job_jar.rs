@@ -1,13 +1,14 @@
 //! Compares the jar that a repository builds with the command and the image that start it.
 
 use super::containers::{DescribedContainer, read_text};
-use super::exercise::{may_be_exercise, script_text};
+use super::exercise::may_be_exercise;
 use super::files_around::{any_file_around, is_yaml};
 use super::job_builds::{JobBuild, JobBuilds, SourceFile};
 use super::job_code::JobCode;
 use super::job_directory::project_of;
 use super::merged_compose::may_be_overridden;
 use super::project_files::repository_root;
+use super::script_name::script_text;
 use crate::config::dockerfile::BuiltImage;
 use crate::config::manifest::{
     ContainerFault, DerivedImage, FaultKind, ImageVersion, JarJob, JobFault, SubmitCommand,

@@ -27,18 +27,12 @@ pub(super) fn may_be_overridden(path: &Path, bounds: &Bounds) -> bool {
     has_override_file(path, bounds, |_| true) || may_be_changed_by_others(path, bounds)
 }
 
-/// As [`may_be_overridden`], but an override file only counts if it mentions Flink or one of its
-/// `services`, or takes something from a further file.
-pub(super) fn may_override_flink(path: &Path, services: &[&str], bounds: &Bounds) -> bool {
-    let concerns_flink = |text: &str| {
-        contains_any(&text.to_lowercase(), &["extends", "flink", "include"])
-            || contains_any(text, services)
-    };
-    has_override_file(path, bounds, concerns_flink) || may_be_changed_by_others(path, bounds)
-}
-
 /// True if Docker Compose finds an override file beside a compose file, and `counts` accepts its text.
-fn has_override_file(path: &Path, bounds: &Bounds, counts: impl Fn(&str) -> bool) -> bool {
+pub(super) fn has_override_file(
+    path: &Path,
+    bounds: &Bounds,
+    counts: impl Fn(&str) -> bool,
+) -> bool {
     let is_override = |other: &Path| {
         let name = other.file_name().unwrap_or_default().to_string_lossy();
         other.parent() == path.parent() && name.contains("compose.override")
@@ -47,7 +41,7 @@ fn has_override_file(path: &Path, bounds: &Bounds, counts: impl Fn(&str) -> bool
 }
 
 /// True if a command, `extends` or `include` can change the services of a compose file.
-fn may_be_changed_by_others(path: &Path, bounds: &Bounds) -> bool {
+pub(super) fn may_be_changed_by_others(path: &Path, bounds: &Bounds) -> bool {
     let has_namesakes = LazyCell::new(|| shares_service_names(path, bounds));
     is_merged_by(path, bounds, |text| {
         let has_long_form = || has_key(text, &["- path:", "path:", "project_directory:"]);

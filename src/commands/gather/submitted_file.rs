@@ -2,7 +2,7 @@
 //! a mounted directory lacks.
 
 use super::containers::{DescribedContainer, normalized, read_text};
-use super::exercise::{may_be_exercise, script_text};
+use super::exercise::may_be_exercise;
 use super::files_around::has_word;
 use super::image_files::{ImageFiles, Presence, maven_names_differ, maven_version_differs};
 use super::image_source::ImageSource;
@@ -11,6 +11,7 @@ use super::job_builds::JobBuilds;
 use super::missing_paths::{is_missing_context, is_missing_file};
 use super::project_files::{is_tracked, repository_root};
 use super::repository_lines::may_have_line;
+use super::script_name::script_text;
 use super::service_directories::volume_at;
 use super::started_command::{StartedCommand, host_file, keeps_working_directory, project_file};
 use crate::config::dockerfile::{BuiltImage, GivenFile};

@@ -3,7 +3,7 @@
 use super::cache::Cache;
 use super::client_gateway::unreached_gateway;
 use super::containers::{DescribedContainer, read_text};
-use super::exercise::{is_page, may_be_exercise, script_text};
+use super::exercise::{is_page, may_be_exercise};
 use super::files_around::{
     any_file_around, files_around, is_script, is_yaml, may_replace_flink_image,
 };
@@ -16,6 +16,7 @@ use super::python_imports::missing_packages;
 use super::python_package::installs_pyflink;
 use super::readers::find_service;
 use super::repository_lines::may_have_line;
+use super::script_name::script_text;
 use super::service_directories::volume_at;
 use super::skipped_searches::take_at_most;
 use super::started_command::StartedCommand;
@@ -29,6 +30,7 @@ use crate::config::manifest::{
 };
 use crate::io::{Bounds, ConfigFile};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// Each check reads the files around, so further jobs of a service are not checked.
 const MOST_JOBS: usize = 50;
@@ -394,26 +396,39 @@ fn distant_pages(file: &ConfigFile, near: &[(PathBuf, String)]) -> Vec<(PathBuf,
         "ssh ",
     ];
 
-    let texts = repository_root(file).and_then(|root| ProjectFiles::below(&root).texts(is_script));
-    let mut distant = texts.unwrap_or_default();
-    distant.retain(|(path, text)| {
-        text.contains(" exec ") && near.iter().all(|(other, _)| other != path)
-    });
+    let Some(root) = repository_root(file) else {
+        return Vec::new();
+    };
+    let scripts = scripts_with_exec(&root);
+    let is_distant = |path: &PathBuf| near.iter().all(|(other, _)| other != path);
+    let distant = || scripts.iter().filter(|(path, _)| is_distant(path));
 
     // The checks search only the near files for commands that add Python or a job to a container.
     let may_prepare_container =
         |text: &str| names_python(text) || contains_any(text, &[" cp ", "apt ", "apt-get "]);
-    if distant.iter().any(|(_, text)| may_prepare_container(text)) {
+    if distant().any(|(_, text)| may_prepare_container(text)) {
         return Vec::new();
     }
 
-    distant.retain(|(path, text)| {
+    // Counting the clusters reads the code of all jobs, so it comes last.
+    let pages = distant().filter(|(path, text)| {
         path.ends_with("README.md") && !contains_any(text, &OTHER_CLUSTER_TEXTS)
     });
-    if distant.is_empty() || JobCode::around(file).cluster_directories.len() != 1 {
-        return Vec::new();
-    }
-    distant
+    let has_one_cluster = || JobCode::around(file).cluster_directories.len() == 1;
+    pages.take_while(|_| has_one_cluster()).cloned().collect()
+}
+
+/// The scripts and pages of a repository that have `exec`. They are read once for all compose files.
+fn scripts_with_exec(root: &Path) -> Arc<Vec<(PathBuf, String)>> {
+    static KNOWN: Cache<PathBuf, Vec<(PathBuf, String)>> = Cache::new();
+
+    KNOWN.get(root.to_owned(), || {
+        let mut scripts = ProjectFiles::below(root)
+            .texts(is_script)
+            .unwrap_or_default();
+        scripts.retain(|(_, text)| text.contains(" exec "));
+        scripts
+    })
 }
 
 /// True for a sentence of a page such as "Do not run `docker exec ...`".
