@@ -56,6 +56,28 @@ fn a_file_has_at_most_50_findings() {
 }
 
 #[test]
+fn one_mistake_in_many_tables_hides_no_other() {
+    let repeated = (create_table("KAFKA format=json ssl.a=b") + ";\n").repeat(60);
+    let sql = repeated + &create_table("UPSERT");
+    assert_finding("MA044", &[("a.sql", &sql), CONFIG], "needs a primary key");
+}
+
+#[test]
+fn a_message_quotes_no_key_that_can_contain_a_password() {
+    for (key, secret) in [
+        ("sasl.password wren", "wren"),
+        ("ssl.key.password.h7Kq2", "h7Kq2"),
+    ] {
+        let sql = create_table("KAFKA format=json ssl.a=b other=c").replace("other", key);
+        let found = findings(&[("a.sql", &sql), CONFIG]);
+        assert!(
+            found.contains("`ssl.a`") && !found.contains(secret),
+            "{found}"
+        );
+    }
+}
+
+#[test]
 fn tables_that_can_work_have_no_finding() {
     let with_placeholder = |line: &str, place: &str| {
         create_table(line).replacen(place, &format!("{place}{{more}} "), 1)

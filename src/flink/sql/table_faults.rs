@@ -9,6 +9,10 @@ use super::tokens::SqlToken;
 use crate::config::Span;
 use crate::config::manifest::{TableFault, TableUse};
 use crate::flink::Version;
+use std::collections::HashMap;
+
+/// A file has at most this many findings of MA044.
+const MOST_FAULTS: usize = 50;
 
 /// A table with fewer options is a sketch, or a base for others.
 const FEWEST_OPTIONS: usize = 3;
@@ -150,7 +154,22 @@ pub(in crate::flink) fn table_faults(
         }
     }
 
-    faults.truncate(MOST_PLACES);
+    within_limits(faults)
+}
+
+/// Keeps the first 50 different faults, each at its first 50 places. So one mistake in many tables hides
+/// no other mistake.
+fn within_limits(mut faults: Vec<(Span, TableFault)>) -> Vec<(Span, TableFault)> {
+    let mut counts: HashMap<TableFault, usize> = HashMap::new();
+
+    faults.retain(|(_, fault)| {
+        if counts.len() >= MOST_FAULTS && !counts.contains_key(fault) {
+            return false;
+        }
+        let count = counts.entry(fault.clone()).or_default();
+        *count += 1;
+        *count <= MOST_PLACES
+    });
     faults
 }
 

@@ -112,7 +112,7 @@ impl<'a> TableOptions<'a> {
         let connector = self.connector.value;
         // Kafka's client gets these keys, and ignores those that it does not know.
         let is_for_client = connector != "jdbc" && key.starts_with("properties.");
-        if !is_literal(key) || key.len() > LONGEST_KEY || is_for_client || has_key(connector, key) {
+        if !is_literal(key) || !can_be_quoted(key) || is_for_client || has_key(connector, key) {
             return None;
         }
 
@@ -200,6 +200,12 @@ fn read_option<'a>(entry: &[SqlToken<'a>]) -> Option<TableOption<'a>> {
         value: value.text.trim_matches('\''),
         place: key.place,
     })
+}
+
+/// False for a key into which somebody may have written its value, which can be a password.
+fn can_be_quoted(key: &str) -> bool {
+    let looks_random = key.contains(char::is_uppercase) && key.contains(char::is_numeric);
+    key.len() <= LONGEST_KEY && !key.contains(' ') && !looks_random
 }
 
 struct KnownKey {
