@@ -1,16 +1,17 @@
 //! Checks a file with a job, in Python or in SQL.
 
+use super::job_options::{JobOption, KEY_BEGINNINGS, option_faults};
 pub use super::sql::QueryText;
 use super::sql::{
-    SqlStatement, SqlToken, flink_statements, public_passwords, syntax_faults, table_faults,
-    tokens, unread_table,
+    SqlToken, flink_statements, iceberg_faults, public_passwords, set_statements, syntax_faults,
+    table_faults, tokens, unread_table,
 };
 use super::{Version, pyflink};
 use crate::config::Span;
 use crate::config::manifest::{ContainerFault, FaultKind, SqlFault, merge_same};
 
-/// Each table of Flink SQL that fctl checks has this text.
-const TABLE_OPTION: &str = "'connector'";
+/// Each table and each catalog of Flink SQL that fctl checks has one of these texts.
+const STATEMENT_TEXTS: [&str; 2] = ["'connector'", "'type'"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum JobLanguage {
@@ -27,60 +28,61 @@ impl JobLanguage {
         }
     }
 
-    /// `None` unless the file imports PyFlink, or creates a table with a connector of Flink.
+    /// `None` unless the file imports PyFlink, or has a table, a catalog or an option for Flink.
     pub fn of_job(file_name: &str, text: &[u8]) -> Option<Self> {
-        let has = |words: &str| memchr::memmem::find(text, words.as_bytes()).is_some();
         Self::of_name(file_name).filter(|language| match language {
-            Self::Python => has("from pyflink") || has("import pyflink"),
+            Self::Python => contains(text, "from pyflink") || contains(text, "import pyflink"),
             Self::Sql => {
-                has(TABLE_OPTION)
-                    && !language
-                        .statements(&String::from_utf8_lossy(text))
-                        .is_empty()
+                let content = String::from_utf8_lossy(text);
+                let parts = language.sql_parts(&content);
+                !flink_statements(&parts).is_empty() || !set_statements(&parts).is_empty()
             }
         })
     }
 
     /// A fault must hold in all `versions`. These are empty for a version that fctl does not know.
     pub fn find_faults(self, text: &str, versions: &[Version]) -> Vec<ContainerFault> {
-        let python = match self {
+        let parts = self.sql_parts(text);
+        let statements = flink_statements(&parts);
+        let options = self.options(text, &parts);
+
+        let of_python = match self {
             Self::Python => pyflink::find_faults(text, versions),
             Self::Sql => Vec::new(),
         };
-        let of_python = python
-            .into_iter()
-            .map(|(place, fault)| ContainerFault::new(FaultKind::Python(fault), place));
 
-        let parts = self.sql_parts(text);
-        let unread = unread_table(text, &parts).map(|place| (place, SqlFault::UnreadTable));
-        let statements = flink_statements(&parts);
-        let of_sql = syntax_faults(&statements, versions)
-            .into_iter()
-            .chain(unread)
-            .map(|(place, fault)| ContainerFault::new(FaultKind::Sql(fault), place));
-        let of_tables = table_faults(text, &parts, &statements, versions)
-            .into_iter()
-            .map(|(place, fault)| ContainerFault::new(FaultKind::Table(fault), place));
-        let passwords = public_passwords(&statements)
-            .into_iter()
-            .map(|(place, secret)| ContainerFault::new(FaultKind::SecretVariable(secret), place));
-        merge_same(
-            of_python
-                .chain(of_sql)
-                .chain(of_tables)
-                .chain(passwords)
-                .collect(),
-        )
+        let mut of_syntax = syntax_faults(&statements, versions);
+        of_syntax.extend(unread_table(text, &parts).map(|place| (place, SqlFault::UnreadTable)));
+        if self == Self::Sql && versions.is_empty() && statements.is_empty() {
+            let first = options.first();
+            of_syntax.extend(first.map(|option| (option.place, SqlFault::UnknownVersion)));
+        }
+
+        let of_tables = table_faults(text, &parts, &statements, versions);
+        let faults = [
+            with_kind(of_python, FaultKind::Python),
+            with_kind(of_syntax, FaultKind::Sql),
+            with_kind(of_tables, FaultKind::Table),
+            with_kind(iceberg_faults(&statements), FaultKind::Catalog),
+            with_kind(option_faults(&options, versions), FaultKind::JobOption),
+            with_kind(public_passwords(&statements), FaultKind::SecretVariable),
+        ];
+        merge_same(faults.concat())
     }
 
     /// The sorted places that a report hides. Of SQL, it shows only the names and signs in the
     /// statements for Flink.
     pub fn possible_secrets(self, text: &str, query_text: QueryText) -> Vec<Span> {
-        let statements = self.statements(text);
-        let mut harmless: Vec<Span> = statements
+        let parts = self.sql_parts(text);
+        let mut harmless: Vec<Span> = flink_statements(&parts)
             .iter()
             .flat_map(|statement| statement.harmless_places(text, query_text))
             .collect();
+        if matches!(query_text, QueryText::Aliases) {
+            let of_sql = set_statements(&parts).into_iter();
+            harmless.extend(of_sql.flat_map(|statement| statement.harmless_places));
+            harmless.extend(self.options(text, &[]).iter().map(|option| option.place));
+        }
         harmless.sort_unstable();
 
         let hidden = match self {
@@ -93,13 +95,23 @@ impl JobLanguage {
             .collect()
     }
 
-    fn statements(self, text: &str) -> Vec<SqlStatement<'_>> {
-        flink_statements(&self.sql_parts(text))
+    /// The options that the job sets in its code, and in the `parts` with SQL.
+    fn options<'a>(self, text: &'a str, parts: &[Vec<SqlToken<'a>>]) -> Vec<JobOption<'a>> {
+        let mut all = match self {
+            Self::Python => pyflink::set_options(text),
+            Self::Sql => Vec::new(),
+        };
+        all.extend(
+            set_statements(parts)
+                .iter()
+                .map(|statement| statement.option),
+        );
+        all
     }
 
     fn sql_parts(self, text: &str) -> Vec<Vec<SqlToken<'_>>> {
         let places = match self {
-            _ if !text.contains(TABLE_OPTION) => Vec::new(),
+            _ if !may_have_sql(text.as_bytes()) => Vec::new(),
             Self::Python => pyflink::string_contents(text),
             Self::Sql => vec![Span::new(0, text.len())],
         };
@@ -108,6 +120,22 @@ impl JobLanguage {
             .map(|place| tokens(text, place))
             .collect()
     }
+}
+
+fn contains(text: &[u8], words: &str) -> bool {
+    memchr::memmem::find(text, words.as_bytes()).is_some()
+}
+
+/// A quick test for a statement that fctl checks. Most `.sql` files are for a database.
+fn may_have_sql(text: &[u8]) -> bool {
+    let has_key = |start: &&str| contains(text, &format!("'{start}"));
+    STATEMENT_TEXTS.iter().any(|words| contains(text, words)) || KEY_BEGINNINGS.iter().any(has_key)
+}
+
+fn with_kind<T>(faults: Vec<(Span, T)>, kind: fn(T) -> FaultKind) -> Vec<ContainerFault> {
+    let all = faults.into_iter();
+    all.map(|(place, fault)| ContainerFault::new(kind(fault), place))
+        .collect()
 }
 
 /// Both lists are sorted, and each hole is in one of the places.

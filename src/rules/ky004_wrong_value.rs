@@ -313,7 +313,8 @@ fn is_range_of_ports(subject: &Subject<'_>) -> bool {
     port.is_some_and(|port| value::parse_port_range(&port.text()).is_ok())
 }
 
-fn example(opt: &Spec, version: Version) -> String {
+/// What to write for an option: "write a whole number".
+pub(super) fn example(opt: &Spec, version: Version) -> String {
     if let Some(help) = own_example(opt.key).or(StartText::of(opt).map(StartText::help_text)) {
         return help.to_owned();
     }

@@ -1,7 +1,7 @@
 //! MA044: the options or the primary key of a table do not fit its connector.
 
 use super::{Check, Findings, Rule, Subject};
-use crate::config::manifest::{FaultKind, KeyCorrection, TableFault, TableUse};
+use crate::config::manifest::{FaultKind, KAFKA_METADATA, KeyCorrection, TableFault, TableUse};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -21,6 +21,7 @@ The same tables as MA033, in `.sql` files and in jobs for PyFlink. A primary key
 - `json.fail-on-missing-field` together with `json.ignore-parse-errors`.
 - A missing option, in a table with three or more.
 - A primary key for `kafka` with the format `json`, `csv`, `avro` or `raw`, and a missing one for `upsert-kafka`.
+- A column with `METADATA` that Kafka's connector does not offer, such as `op`, or `source.table` without `value.` in front of it.
 
 The rule does not report other unknown keys, because vendors and new releases add options. It reports nothing as missing if a
 placeholder can bring it, or if the file has `LIKE`, `ALTER TABLE` or a hint. It does not check whether the release of your connector
@@ -101,6 +102,14 @@ fn message_and_help(fault: &TableFault) -> (String, String) {
         TableFault::MissingKey => (
             "a table for `upsert-kafka` needs a primary key".to_owned(),
             "add `PRIMARY KEY (...) NOT ENFORCED` with the columns in the key of the messages".to_owned(),
+        ),
+        TableFault::UnknownMetadata { is_of_format } => (
+            "the connector for Kafka has no metadata with this name".to_owned(),
+            if *is_of_format {
+                "behind `METADATA FROM`, write `value.` in front of the name".to_owned()
+            } else {
+                format!("delete the column, or name one of these behind `METADATA FROM`: {}", KAFKA_METADATA.join(", "))
+            },
         ),
     };
 

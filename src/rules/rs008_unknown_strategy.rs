@@ -56,7 +56,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
 }
 
 /// Names the strategy that was probably meant, or all of them.
-fn help_text(strategy: &str, version: Version) -> String {
+pub(super) fn help_text(strategy: &str, version: Version) -> String {
     const EXPONENTIAL: &str = "exponential-delay";
     let known: &[&str] = if version >= Version::V1_13 {
         &["fixed-delay", "failure-rate", EXPONENTIAL, "none"]

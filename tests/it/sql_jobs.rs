@@ -186,8 +186,8 @@ fn a_stray_quote_reveals_no_password() {
 fn a_file_without_a_table_is_refused() {
     let directory = repository(&[("a.sql", "SELECT 1;")]);
     expect![[r#"
-        error: a.sql: found no complete `CREATE TABLE` with a common 'connector' of Flink
-          = help: name a file with such a table, in UTF-8 and with paired brackets and quotes
+        error: a.sql: found no complete `CREATE TABLE`, `CREATE CATALOG` or `SET` that is meant for Flink
+          = help: name a file with such a statement, in UTF-8 and with paired brackets and quotes
     "#]]
     .assert_eq(
         &fctl(["validate", "a.sql"])

@@ -100,6 +100,12 @@ fn tables_that_can_work_have_no_finding() {
         create_table("KEY KAFKA format=json").replace(", PRIMARY", "{% if a %}, PRIMARY"),
         create_table("KEY KAFKA format=json").replace("'topic'", "{% if a %} 'topic'"),
         create_table("connector=kafka topic=a"),
+        create_table("METADATA:{name} KAFKA format=json"),
+        create_table("KAFKA format=json").replace(
+            "a INT",
+            "metadata STRING, a ROW<b INT, metadata INT>, c AS b || metadata, `offset` BIGINT METADATA, \
+             headers MAP<STRING, BYTES> METADATA VIRTUAL, `timestamp` TIMESTAMP(3) METADATA",
+        ),
         with_placeholder("KAFKA", "WITH ("),
         with_placeholder("UPSERT", "a INT"),
         with_placeholder("ENFORCED JDBC", "KEY (a)"),

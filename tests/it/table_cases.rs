@@ -22,10 +22,14 @@ pub(crate) fn table_cases() -> Vec<(String, String)> {
 }
 
 /// `line` has options in the form `key=value`. `KEY` or `ENFORCED` at its start adds a primary key.
+/// `METADATA:name` at its start adds a column with this metadata.
 pub(crate) fn create_table(line: &str) -> String {
-    let key = match line.split(' ').next() {
-        Some("KEY") => ", PRIMARY KEY (a) NOT ENFORCED",
-        Some("ENFORCED") => ", PRIMARY KEY (a)",
+    let first_word = line.split(' ').next().unwrap_or("");
+    let entry = match (first_word, first_word.strip_prefix("METADATA:")) {
+        ("KEY", _) => ", PRIMARY KEY (a) NOT ENFORCED",
+        ("ENFORCED", _) => ", PRIMARY KEY (a)",
+        (_, Some("")) => ", origin STRING METADATA VIRTUAL",
+        (_, Some(name)) => &format!(", origin STRING METADATA FROM '{name}' VIRTUAL"),
         _ => "",
     };
 
@@ -39,5 +43,8 @@ pub(crate) fn create_table(line: &str) -> String {
         .map(|(key, value)| format!("'{key}' = '{value}'"))
         .collect();
 
-    format!("CREATE TABLE t (a INT{key}) WITH ({})", options.join(", "))
+    format!(
+        "CREATE TABLE t (a INT{entry}) WITH ({})",
+        options.join(", ")
+    )
 }

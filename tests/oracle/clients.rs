@@ -157,14 +157,16 @@ fn build_jar(directory: &Path, java: u8) {
 #[test]
 #[ignore = "needs Flink's jars: tests/run oracle"]
 fn a_client_needs_the_class_of_a_job_and_its_java() {
-    for (java, flags, expected) in [
-        (8, &[][..], "started"),
+    for (java, arguments, expected) in [
+        (8, "wren.jar", "started"),
         (
             8,
-            &["-c", "old.Wren"],
+            "-c old.Wren wren.jar",
             "'old.Wren' was not found in the jar",
         ),
-        (99, &[], "UnsupportedClassVersionError"),
+        // Behind the jar, the class is an argument of the job.
+        (8, "wren.jar --class old.Wren", "started"),
+        (99, "wren.jar", "UnsupportedClassVersionError"),
     ] {
         for release in ["1.12.5", "2.3.0"] {
             let directory = scratch();
@@ -178,8 +180,7 @@ fn a_client_needs_the_class_of_a_job_and_its_java() {
 
             let output = client(release, path)
                 .arg("run")
-                .args(flags)
-                .arg("wren.jar")
+                .args(arguments.split(' '))
                 .current_dir(path)
                 .output()
                 .expect("java runs");

@@ -1,6 +1,9 @@
-//! What a missing jar (MA026) and HDFS without Hadoop (XF004) do to a real job.
+//! What a missing jar (MA026), HDFS without Hadoop (XF004) and the job's own options (KY027) do to a
+//! real job.
 
+use crate::ask;
 use crate::jars::class_path;
+use crate::option_cases::{OptionCase, option_cases};
 use std::path::Path;
 use std::process::Command;
 
@@ -39,6 +42,43 @@ fn a_job_needs_its_jars_and_hadoop() {
         assert_eq!(results.len(), CASES.len(), "{version}: {output:?}");
         for (result, (option, expected)) in results.iter().zip(CASES) {
             assert!(result.contains(expected), "{version}, {option}: {result}");
+        }
+    }
+}
+
+/// A job with a value that no option takes shows whether Flink reads a key.
+fn scripts_of(case: &OptionCase) -> [String; 2] {
+    const QUERY: &str = "CREATE TABLE t (a INT) WITH ('connector'='datagen', 'number-of-rows'='1') ; SELECT COUNT(*) FROM t";
+
+    [case.wrong, case.right].map(|(key, value)| {
+        let value = if case.is_ignored { "nonsense" } else { value };
+        format!("SET {key}={value} ; {QUERY}")
+    })
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn flink_ignores_or_refuses_the_reported_options() {
+    let flags =
+        ["lang", "util"].map(|name| format!("--add-opens=java.base/java.{name}=ALL-UNNAMED"));
+
+    for cases in option_cases().chunk_by(|case, next| case.release == next.release) {
+        let release = cases[0].release;
+        let jars = [class_path(release), class_path(&format!("{release}/more"))];
+        let scripts: Vec<String> = cases.iter().flat_map(scripts_of).collect();
+        let answers = ask::lines_with_flags("Streams", &jars.join(":"), &flags, &scripts);
+
+        for (case, pair) in cases.iter().zip(answers.chunks(2)) {
+            let (working, failing) = if case.is_ignored {
+                (&pair[0], &pair[1])
+            } else {
+                (&pair[1], &pair[0])
+            };
+            assert!(
+                working == "row" && failing.contains("Exception"),
+                "Flink {release}: {:?}: {pair:?}",
+                case.wrong
+            );
         }
     }
 }

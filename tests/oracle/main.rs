@@ -24,6 +24,7 @@ mod ha_damage;
 mod ha_files;
 mod hadoop;
 mod host_names;
+mod iceberg_catalogs;
 mod images;
 mod jars;
 mod job_options;
@@ -43,6 +44,8 @@ mod mistakes;
 mod needed_jars;
 mod nested_keys;
 mod operator;
+#[path = "../it/option_cases.rs"]
+mod option_cases;
 mod payloads;
 mod plugins;
 mod pushgateway;

@@ -3,8 +3,9 @@
 
 use crate::ask;
 use crate::jars::{class_path, class_path_of};
-use crate::table_cases::table_cases;
+use crate::table_cases::{create_table, table_cases};
 use expect_test::expect_file;
+use fctl::config::manifest::KAFKA_METADATA;
 use std::collections::BTreeSet;
 
 /// A release of Flink, with the jars of connectors and formats that it gets.
@@ -72,6 +73,29 @@ fn flink_refuses_each_wrong_table_and_accepts_its_correction() {
                 "{case}"
             );
         }
+    }
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run kafka"]
+fn the_connectors_have_the_metadata_in_the_help() {
+    let tables = KAFKA_METADATA.map(|name| {
+        let kind = match name {
+            "headers" => "MAP<STRING, BYTES>",
+            "timestamp" => "TIMESTAMP(3)",
+            "leader-epoch" | "offset" | "partition" => "BIGINT",
+            _ => "STRING",
+        };
+        create_table(&format!("METADATA:{name} KAFKA format=json")).replace("STRING", kind)
+    });
+
+    for setup in [OLDEST, NEWEST] {
+        assert_eq!(
+            ask_tables(setup, &tables),
+            ["yes yes"; KAFKA_METADATA.len()],
+            "{}",
+            setup.0
+        );
     }
 }
 

@@ -29,7 +29,7 @@ const FILL_LAKE: &str = "CREATE DATABASE lake.shop ; CREATE TABLE lake.shop.copi
 const SCALA: [&str; 2] = ["chill_2.12-0.7.6", "scala-library-2.12.7"];
 
 /// Versions of Flink, each with one of Iceberg.
-const ICEBERGS: [(&str, &str); 2] = [("1.18.1", "1.5.2"), ("2.1.3", "1.11.0")];
+pub(crate) const ICEBERGS: [(&str, &str); 2] = [("1.18.1", "1.5.2"), ("2.1.3", "1.11.0")];
 
 /// What a compose file says about its cluster.
 #[derive(Clone, Copy, Debug, Default)]
@@ -216,7 +216,7 @@ impl Cluster<'_> {
     }
 }
 
-fn iceberg_jar(release: &str, version: &str) -> String {
+pub(crate) fn iceberg_jar(release: &str, version: &str) -> String {
     format!("iceberg-flink-runtime-{}-{version}", crate::minor(release))
 }
 

@@ -43,8 +43,11 @@ pub(super) fn check_sql_has_table(text: &FileText<'_>) -> Result<(), Error> {
     }
     Err(Error::NotJudged {
         path: text.name.clone(),
-        reason: "found no complete `CREATE TABLE` with a common 'connector' of Flink".to_owned(),
-        help: "name a file with such a table, in UTF-8 and with paired brackets and quotes".into(),
+        reason:
+            "found no complete `CREATE TABLE`, `CREATE CATALOG` or `SET` that is meant for Flink"
+                .to_owned(),
+        help: "name a file with such a statement, in UTF-8 and with paired brackets and quotes"
+            .into(),
     })
 }
 

@@ -4,10 +4,11 @@ use super::call_fault::{S3Fault, ServiceFault, TargetMistake};
 use super::compose_fault::{Refusal, SplitMistake};
 use super::image_fault::{ImageFault, NeighbourFault, StepFault};
 use super::job_fault::{EarlyTimeout, JobCheck, JobFault, JobNeed, Library};
+use super::job_option_fault::JobOptionFault;
 use super::probe::ClosedPort;
 use super::python_fault::PythonFault;
 use super::secret_variable::SecretVariable;
-use super::sql_fault::{SqlFault, TableFault};
+use super::sql_fault::{CatalogFault, SqlFault, TableFault};
 use super::submission::JobClient;
 use super::wait_fault::{HealthCheck, WaitFailure, Waiter};
 use super::workload_fault::{AddressMistake, WorkloadFault};
@@ -70,6 +71,8 @@ pub enum FaultKind {
     Python(PythonFault),
     Sql(SqlFault),
     Table(TableFault),
+    Catalog(CatalogFault),
+    JobOption(JobOptionFault),
     /// A service mounts the jar `source` and `others` more, which the repository does not have.
     MissingJar {
         source: String,

@@ -75,6 +75,7 @@ mod java_agent;
 mod job_fault;
 mod job_files;
 mod job_manager_address;
+mod job_option_fault;
 mod kafka_broker;
 mod kafka_setup;
 mod leader_options;
@@ -220,6 +221,7 @@ pub use job_fault::{
     Library, SlotUse, StorageMistake,
 };
 pub use job_manager_address::mistake_in_address;
+pub use job_option_fault::{JobOptionFault, OptionMistake};
 pub use kafka_broker::KafkaBroker;
 pub use kafka_setup::{KafkaClient, KafkaSetup, is_kafka_variable};
 pub use leader_options::{has_underscore, host_of_url, turns_on_ha};
@@ -256,7 +258,7 @@ pub use service_command::OWNER_PROGRAMS;
 pub use service_link::add_callers;
 pub use shared_mounts::shared_mount_paths;
 pub use snippet::is_snippet;
-pub use sql_fault::{KeyCorrection, SqlFault, TableFault, TableUse};
+pub use sql_fault::{CatalogFault, KAFKA_METADATA, KeyCorrection, SqlFault, TableFault, TableUse};
 pub use started::{AbsentFile, OldOperator, OwnImage, StartedProcesses};
 pub use submission::{
     JarJob, JobClient, SubmitCommand, jars_added_to_lib, runs_python_behind_exec, shell_line,

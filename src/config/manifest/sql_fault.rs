@@ -49,7 +49,23 @@ pub enum TableFault {
     KeyWithoutUpdates,
     /// A table for `upsert-kafka` has no primary key.
     MissingKey,
+    /// A column with `METADATA` names none of [`KAFKA_METADATA`].
+    UnknownMetadata {
+        /// True if the format has it, so that only `value.` is missing.
+        is_of_format: bool,
+    },
 }
+
+/// What a column of a table for Kafka can read with `METADATA FROM`.
+pub const KAFKA_METADATA: [&str; 7] = [
+    "headers",
+    "leader-epoch",
+    "offset",
+    "partition",
+    "timestamp",
+    "timestamp-type",
+    "topic",
+];
 
 impl TableFault {
     pub const fn failing_use(&self) -> TableUse {
@@ -57,7 +73,7 @@ impl TableFault {
             Self::WrongValue { failing_use, .. } | Self::MissingCompanion { failing_use, .. } => {
                 *failing_use
             }
-            Self::ContraryOptions => TableUse::Reading,
+            Self::ContraryOptions | Self::UnknownMetadata { .. } => TableUse::Reading,
             _ => TableUse::Any,
         }
     }
@@ -83,4 +99,16 @@ pub enum KeyCorrection {
     UsePrimaryKey,
     /// No option replaces it.
     Delete,
+}
+
+/// Why Iceberg refuses the `catalog-type` of a catalog or a table.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum CatalogFault {
+    /// Flink gets the catalog `name` only through `catalog-impl` with this class.
+    UnknownType {
+        name: &'static str,
+        class: &'static str,
+    },
+    /// `catalog-impl` is set, too.
+    TypeBesideClass,
 }

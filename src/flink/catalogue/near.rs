@@ -23,23 +23,19 @@ const MAX_LENGTH_DIFFERENCE: usize = 24;
 const WORDS_FOR_DIR: [&str; 5] = ["path", "directory", "folder", "location", "uri"];
 
 /// Invented keys that are more similar to another option than to the one that people mean.
-const MEANT: [(&str, &str); 4] = [
-    (
-        "execution.checkpointing.enabled",
-        "execution.checkpointing.interval",
-    ),
-    (
-        "execution.checkpointing",
-        "execution.checkpointing.interval",
-    ),
-    (
-        "taskmanager.memory.heap.size",
-        "taskmanager.memory.task.heap.size",
-    ),
-    (
-        "taskmanager.memory.managed",
-        "taskmanager.memory.managed.size",
-    ),
+#[rustfmt::skip]
+const MEANT: [(&str, &str); 11] = [
+    ("execution.checkpointing", "execution.checkpointing.interval"),
+    ("execution.checkpointing.enable", "execution.checkpointing.interval"),
+    ("execution.checkpointing.enabled", "execution.checkpointing.interval"),
+    ("execution.mode", "execution.runtime-mode"),
+    ("execution.parallelism", "parallelism.default"),
+    ("pipeline.execution-mode", "execution.runtime-mode"),
+    ("pipeline.parallelism", "parallelism.default"),
+    ("restart-strategy.attempts", "restart-strategy.fixed-delay.attempts"),
+    ("restart-strategy.delay", "restart-strategy.fixed-delay.delay"),
+    ("taskmanager.memory.heap.size", "taskmanager.memory.task.heap.size"),
+    ("taskmanager.memory.managed", "taskmanager.memory.managed.size"),
 ];
 
 /// The key of a Flink version that is most similar to `key`. `None` if no key is similar enough.

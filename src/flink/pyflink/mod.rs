@@ -10,6 +10,7 @@ mod event_time;
 mod imports;
 mod methods;
 mod names;
+mod options;
 mod script;
 mod signatures;
 mod tokens;
@@ -18,6 +19,7 @@ mod wrong_calls;
 use super::Version;
 use crate::config::Span;
 use crate::config::manifest::PythonFault;
+pub(super) use options::set_options;
 use script::Script;
 pub(super) use tokens::possible_secrets;
 

@@ -4,18 +4,23 @@
 //! Not here: which parts of a file are SQL, which `job_file` decides.
 
 mod faults;
+mod iceberg;
+mod metadata;
 mod passwords;
 mod placeholders;
 mod primary_keys;
 mod reserved;
+mod set_statements;
 mod statements;
 mod table_faults;
 mod table_options;
 mod tokens;
 
 pub(super) use faults::syntax_faults;
+pub(super) use iceberg::iceberg_faults;
 pub(super) use passwords::public_passwords;
+pub(super) use set_statements::set_statements;
 pub use statements::QueryText;
-pub(super) use statements::{SqlStatement, flink_statements, unread_table};
+pub(super) use statements::{flink_statements, unread_table};
 pub(super) use table_faults::table_faults;
 pub(super) use tokens::{SqlToken, tokens};

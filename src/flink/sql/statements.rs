@@ -11,19 +11,24 @@ const STREAM_CONNECTORS: &str = "'datagen' 'faker' 'kafka' 'kinesis' 'pulsar' 'u
 const OTHER_CONNECTORS: &str = "'blackhole' 'clickhouse' 'doris' 'elasticsearch-6' 'elasticsearch-7' 'filesystem' \
     'hbase-1.4' 'hbase-2.2' 'hudi' 'iceberg' 'jdbc' 'mongodb' 'opensearch' 'paimon' 'print' 'starrocks'";
 
+/// Other engines have `CREATE CATALOG`, too, but no option `'type'` with these values.
+const CATALOG_TYPES: &str = "'fluss' 'hive' 'iceberg' 'jdbc' 'paimon'";
+
 /// How much of a query stays unmasked.
 #[derive(Debug, Clone, Copy)]
 pub enum QueryText {
     /// For reports: only `AS name`. Without a semicolon, any text can follow a query.
     Aliases,
-    /// For fingerprints, which stored baselines depend on: the lines with `AS name`.
+    /// For fingerprints, which stored baselines depend on: the lines with `AS name`. Catalogs and `SET`
+    /// stay masked.
     LinesWithAliases,
 }
 
 pub(in crate::flink) struct SqlStatement<'a> {
-    /// All tokens of a query. For a table, those up to the end of its columns.
+    /// All tokens of a query. For a table, those up to the end of its columns. For a catalog, those in
+    /// front of `WITH`.
     pub(super) body: Vec<SqlToken<'a>>,
-    /// The options of a table, from `WITH` to the closing bracket. Empty for a query.
+    /// The options of a table or a catalog, from `WITH` to the closing bracket. Empty for a query.
     pub(super) options: Vec<SqlToken<'a>>,
 }
 
@@ -49,6 +54,25 @@ impl<'a> SqlStatement<'a> {
         (is_known && !is_foreign).then_some(table)
     }
 
+    /// `None` unless the tokens create a common catalog of Flink.
+    fn catalog(tokens: &[SqlToken<'a>]) -> Option<Self> {
+        let options_start = tokens.iter().position(|token| token.is("with"))?;
+        let (body, rest) = tokens.split_at(options_start);
+        let catalog = Self {
+            options: through_brackets(rest)
+                .filter(|_| creates(body, "catalog"))?
+                .to_vec(),
+            body: body.to_vec(),
+        };
+
+        let is_known = catalog.option("'type'")?.is(CATALOG_TYPES);
+        is_known.then_some(catalog)
+    }
+
+    pub(super) fn is_catalog(&self) -> bool {
+        creates(&self.body, "catalog")
+    }
+
     fn option(&self, key: &str) -> Option<SqlToken<'a>> {
         let option = self
             .options
@@ -66,11 +90,11 @@ impl<'a> SqlStatement<'a> {
     }
 
     /// The places of names, signs and the keys of options. Anything else can be a secret.
-    pub(in crate::flink) fn harmless_places(
-        &self,
-        file: &str,
-        query_text: QueryText,
-    ) -> impl Iterator<Item = Span> {
+    pub(in crate::flink) fn harmless_places(&self, file: &str, query_text: QueryText) -> Vec<Span> {
+        if self.is_catalog() && matches!(query_text, QueryText::LinesWithAliases) {
+            return Vec::new();
+        }
+
         let stray_quote = self
             .body
             .windows(2)
@@ -90,6 +114,7 @@ impl<'a> SqlStatement<'a> {
         names_and_signs
             .chain(keys_and_signs(&self.options))
             .map(|token| token.place)
+            .collect()
     }
 }
 
@@ -148,13 +173,16 @@ fn keys_and_signs<'t, 'a>(options: &'t [SqlToken<'a>]) -> impl Iterator<Item = &
     keys.chain(options.iter().filter(|token| token.is("with ( ) , =")))
 }
 
-/// The tables with a connector, and each `INSERT` and view that reads a stream among them. `parts`
-/// are the tokens of each text with SQL.
+/// The catalogs, the tables with a connector, and each `INSERT` and view that reads a stream among these
+/// tables. `parts` are the tokens of each text with SQL.
 pub(in crate::flink) fn flink_statements<'a>(parts: &[Vec<SqlToken<'a>>]) -> Vec<SqlStatement<'a>> {
     let all = parts
         .iter()
         .flat_map(|part| part.chunk_by(continues_statement));
-    let mut statements: Vec<_> = all.clone().filter_map(SqlStatement::table).collect();
+    let mut statements: Vec<_> = all
+        .clone()
+        .filter_map(|tokens| SqlStatement::table(tokens).or_else(|| SqlStatement::catalog(tokens)))
+        .collect();
 
     let streams: HashSet<&str> = statements
         .iter()
@@ -201,7 +229,7 @@ fn continues_statement(previous: &SqlToken<'_>, next: &SqlToken<'_>) -> bool {
     previous.is("( , <") || !previous.is(";") && !next.is("alter create insert set")
 }
 
-/// `kind` is `table` or `view`.
+/// `kind` is `catalog`, `table` or `view`.
 fn creates(tokens: &[SqlToken<'_>], kind: &str) -> bool {
     let mut words = tokens.iter().filter(|token| !token.is("temporary"));
     ["create", kind]

@@ -1,6 +1,7 @@
 //! Finds out why Flink cannot use a table: a wrong or missing option, or its primary key.
 
 use super::faults::MOST_PLACES;
+use super::metadata::unknown_metadata;
 use super::placeholders::{has_placeholder, is_placeholder};
 use super::primary_keys::{enforced_key, unfitting_key};
 use super::statements::SqlStatement;
@@ -149,6 +150,7 @@ pub(in crate::flink) fn table_faults(
         if let Some(options) = TableOptions::read(table) {
             let mut of_table = option_faults(&options);
             of_table.extend(unfitting_key(&table.body, &options));
+            of_table.extend(unknown_metadata(&table.body, &options));
             of_table.retain(|(_, fault)| shows_whole_tables || !is_about_missing_part(fault));
             faults.extend(of_table);
         }

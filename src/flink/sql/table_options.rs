@@ -68,17 +68,10 @@ pub(super) struct TableOptions<'a> {
 impl<'a> TableOptions<'a> {
     /// `None` for another connector, and for a template that chooses between options.
     pub(super) fn read(table: &SqlStatement<'a>) -> Option<Self> {
-        let [_with, _open, list @ .., _close] = &table.options[..] else {
-            return None;
-        };
-        if list.iter().copied().any(is_template_action) {
-            return None;
-        }
-
-        let entries = || list.split(|token| token.is(","));
-        let mut all: Vec<TableOption<'a>> = entries().filter_map(read_option).collect();
+        let mut all = written_options(table)?;
+        let entries = table.options.split(|token| token.is(","));
         let is_complete =
-            all.len() == entries().count() && all.iter().all(|option| is_literal(option.key));
+            all.len() == entries.count() && all.iter().all(|option| is_literal(option.key));
 
         // Flink takes the last of several options with one key.
         let by_key: HashMap<_, _> = all.iter().map(|option| (option.key, *option)).collect();
@@ -189,6 +182,19 @@ impl<'a> TableOptions<'a> {
             keys_of(format).first().map(|_| KeyCorrection::Delete)
         }
     }
+}
+
+/// The options of a table or a catalog. `None` for a template that chooses between options.
+pub(super) fn written_options<'a>(statement: &SqlStatement<'a>) -> Option<Vec<TableOption<'a>>> {
+    let [_with, _open, list @ .., _close] = &statement.options[..] else {
+        return None;
+    };
+    if list.iter().copied().any(is_template_action) {
+        return None;
+    }
+
+    let entries = list.split(|token| token.is(","));
+    Some(entries.filter_map(read_option).collect())
 }
 
 fn read_option<'a>(entry: &[SqlToken<'a>]) -> Option<TableOption<'a>> {

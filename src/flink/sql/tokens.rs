@@ -9,7 +9,7 @@ pub(in crate::flink) struct SqlToken<'a> {
     pub(super) place: Span,
 }
 
-impl SqlToken<'_> {
+impl<'a> SqlToken<'a> {
     /// True for one of the words, in any case. `words` has spaces between them.
     pub(super) fn is(&self, words: &str) -> bool {
         words
@@ -19,6 +19,11 @@ impl SqlToken<'_> {
 
     pub(super) fn is_string(&self) -> bool {
         self.text.starts_with('\'')
+    }
+
+    /// The text between the quotes of a string.
+    pub(super) fn string_content(&self) -> Option<&'a str> {
+        self.text.strip_prefix('\'')?.strip_suffix('\'')
     }
 
     pub(super) fn is_name(&self) -> bool {

@@ -1,0 +1,106 @@
+//! KY027: Flink ignores or refuses an option that a job sets itself.
+
+use super::{Check, Findings, Rule, Subject, ky004_wrong_value, rs008_unknown_strategy};
+use crate::config::manifest::{FaultKind, JobOptionFault, OptionMistake};
+use crate::flink::{Version, catalogue};
+use crate::report::Severity;
+
+pub(super) static RULE: Rule = Rule {
+    id: "KY027",
+    name: "job-option",
+    severity: Severity::Warning,
+    summary: "A job in SQL or Python sets an option that Flink ignores, or a value that it refuses",
+    explain: "\
+## What it checks
+Each `SET 'key' = 'value';` in a `.sql` file, and each call such as `config.set_string(\"key\", \"value\")` in a job for PyFlink:
+
+- The key is nearly that of an option, such as `execution.checkpoint.interval`.
+- The job's Flink version has the option under another name. If it does not have the option at all, the finding is an info.
+- The value does not fit the type of the option, names no restart strategy, or names a state backend that Flink 2 has removed.
+
+The rule checks keys that begin with `execution.`, `parallelism.`, `pipeline.`, `python.`, `restart-strategy`, `sql-client.`, `state.`
+or `table.`. It does not report an ignored key if the value is the default, or if the file also sets the right key. It does not read
+Java, keys without quotes or with digits or capitals, lists, maps, and values with a placeholder. It checks the first 200 options of a file.
+
+A mistake must hold in each Flink version that the project names, as for MA032.
+
+## Why it matters
+Flink accepts any key without a warning. With an ignored key, a job can run without checkpoints, or start without its savepoint.
+
+## Example
+```sql
+SET 'execution.state-recovery.path' = 's3://flink/savepoints/savepoint-1';
+```
+Flink 1.19 does not know this key, and starts the job without its state.
+
+## Fix
+```sql
+SET 'execution.savepoint.path' = 's3://flink/savepoints/savepoint-1';
+```
+
+## Flink versions
+All. fctl knows the options from the jars of each version.",
+    check: Check::Config(check),
+};
+
+fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
+    for fault in &subject.target.started.faults {
+        let FaultKind::JobOption(option) = &fault.kind else {
+            continue;
+        };
+
+        // A job can do without most of these options.
+        let severity = if matches!(option.mistake, OptionMistake::Absent { .. }) {
+            Severity::Info
+        } else {
+            Severity::Warning
+        };
+        let version = Version::of_release(&option.version).unwrap_or_else(|| subject.version());
+        let (message, help) = message_and_help(option, version);
+        findings
+            .at(severity, fault.place, message)
+            .also(fault.other_places.iter().copied(), "the same here")
+            .help(help);
+    }
+}
+
+fn message_and_help(fault: &JobOptionFault, version: Version) -> (String, String) {
+    let key = &fault.key;
+    let refused = format!("`{key}` cannot have this value: Flink throws when it reads the option");
+
+    match &fault.mistake {
+        OptionMistake::Misspelt { meant, takes_value } => (
+            format!("Flink ignores `{key}`: it has no such option"),
+            if *takes_value {
+                format!("write `{meant}` if you mean that option; otherwise delete this one")
+            } else {
+                format!(
+                    "delete this option, or write `{meant}` with another value: `fctl explain {meant}` shows its type"
+                )
+            },
+        ),
+        OptionMistake::OtherName { name } => (
+            format!("Flink {version} ignores `{key}`: it has another name for this option"),
+            format!("write `{name}`"),
+        ),
+        OptionMistake::Absent { available } => (
+            format!("Flink {version} ignores `{key}`: it does not have this option"),
+            format!("delete the option, or use a Flink that has it ({available})"),
+        ),
+        OptionMistake::WrongType { option } => {
+            let spec = catalogue::find_option(option, version);
+            let help = spec.map(|spec| ky004_wrong_value::example(&spec, version));
+            (refused, help.unwrap_or_default())
+        }
+        OptionMistake::UnknownStrategy { strategy } => (
+            refused,
+            rs008_unknown_strategy::help_text(strategy, version),
+        ),
+        OptionMistake::RemovedValue { replacement } => (
+            format!(
+                "Flink 2 has removed this value of `{key}`: it throws when it reads the option"
+            ),
+            format!("write `{replacement}`"),
+        ),
+    }
+}
