@@ -9,6 +9,7 @@ use super::sql::{
 use super::{Version, pyflink};
 use crate::config::Span;
 use crate::config::manifest::{ContainerFault, FaultKind, SqlFault, merge_same};
+use std::collections::HashSet;
 
 /// Each table and each catalog of Flink SQL that fctl checks has one of these texts.
 const STATEMENT_TEXTS: [&str; 2] = ["'connector'", "'type'"];
@@ -92,6 +93,15 @@ impl JobLanguage {
         subtract(hidden, harmless)
             .into_iter()
             .filter_map(|place| trimmed(text, place))
+            .collect()
+    }
+
+    /// The names of the tables that fctl checks.
+    pub fn table_names(self, text: &str) -> HashSet<&str> {
+        let statements = flink_statements(&self.sql_parts(text));
+        statements
+            .iter()
+            .filter_map(|table| table.table_name())
             .collect()
     }
 

@@ -141,6 +141,8 @@ pub struct Diagnostic {
     pub key: Option<String>,
     /// True if the finding is only right as long as no other file sets a missing option.
     pub rests_on_missing: bool,
+    /// True if the finding names no fault, and only says what fctl has not checked.
+    pub names_gap: bool,
     /// Other places that help to understand the finding.
     pub related: Vec<Label>,
     /// What the user can do.

@@ -1,5 +1,6 @@
 //! Findings of severity `info` in the text output: one line for each rule, after the other
-//! findings. Those that can cost the most come first, with what to do about them.
+//! findings. Those that can cost the most come first, with what to do about them. Each message about
+//! something that fctl has not checked gets a line of its own.
 
 use super::wrap::wrapped;
 use super::{Diagnostic, File, FileId, Report, Severity, Style, mask_and_escape};
@@ -22,11 +23,19 @@ pub type CostRank = fn(&str) -> usize;
 #[derive(Debug, Default)]
 pub struct Notes(Vec<Note>);
 
-/// The findings of one rule.
+/// Findings with the same key share a line. The lines have the order of their keys.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct NoteKey {
+    cost_rank: usize,
+    rule: &'static str,
+    /// The message, if it says what fctl has not checked. The summary of the rule would name a fault.
+    gap: Option<String>,
+}
+
+/// The findings with one key.
 #[derive(Debug)]
 struct Note {
-    rule: &'static str,
-    cost_rank: usize,
+    key: NoteKey,
     /// The message of the first finding, not yet masked. Most are never shown.
     message: String,
     /// True if a later finding has another message.
@@ -75,10 +84,14 @@ impl Notes {
         let advice = finding.help.as_ref();
         let cure = advice.map_or_else(String::new, |advice| mask_and_escape(&advice.to_string()));
 
-        let index = self.find(cost_rank, finding.rule).unwrap_or_else(|index| {
+        let key = NoteKey {
+            cost_rank,
+            rule: finding.rule,
+            gap: finding.names_gap.then(|| finding.message.to_string()),
+        };
+        let index = self.find(&key).unwrap_or_else(|index| {
             let note = Note {
-                rule: finding.rule,
-                cost_rank,
+                key,
                 message: finding.message.to_string(),
                 has_other_message: false,
                 cure: cure.clone(),
@@ -109,10 +122,9 @@ impl Notes {
         }
     }
 
-    /// The index of the note of a rule. If there is none, the error says where it belongs.
-    fn find(&self, cost_rank: usize, rule: &str) -> Result<usize, usize> {
-        self.0
-            .binary_search_by_key(&(cost_rank, rule), |note| (note.cost_rank, note.rule))
+    /// The index of the note with a key. If there is none, the error says where it belongs.
+    fn find(&self, key: &NoteKey) -> Result<usize, usize> {
+        self.0.binary_search_by(|note| note.key.cmp(key))
     }
 
     /// Adds the name of its file to each place.
@@ -125,7 +137,7 @@ impl Notes {
     /// Adds the notes of another file.
     pub fn add(&mut self, other: Self) {
         for note in other.0 {
-            match self.find(note.cost_rank, note.rule) {
+            match self.find(&note.key) {
                 Err(index) => self.0.insert(index, note),
                 Ok(index) => self.0[index].add(note),
             }
@@ -154,10 +166,10 @@ impl Notes {
         let names_file = report.sections.iter().any(|section| section.is_list);
         let mut cures_left = MAX_CURES;
         for note in &self.0 {
-            let rule = note.rule;
+            let rule = note.key.rule;
             let about = report.rules.iter().find(|about| about.id == rule);
             let message = match about {
-                Some(about) if note.needs_summary() => about.summary.to_owned(),
+                Some(about) if note.has_other_message => about.summary.to_owned(),
                 _ => mask_and_escape(&note.message),
             };
             let mut text = format!("info [{rule}] {message}");
@@ -197,12 +209,6 @@ impl Note {
             self.cure.clear();
         }
         self.last_file_name = other.last_file_name.or(Some(other.file_name));
-    }
-
-    /// True if the summary of the rule fits the findings better than the first message. It names a
-    /// fault, and so is wrong for findings that only say what fctl has not checked.
-    fn needs_summary(&self) -> bool {
-        self.has_other_message && !self.message.contains("not checked")
     }
 
     /// `conf/flink-conf.yaml, lines 3, 7 and 12`; `12 files`.

@@ -128,6 +128,7 @@ impl<'a> Findings<'a> {
             },
             key: None,
             rests_on_missing: false,
+            names_gap: false,
             related: Vec::new(),
             help: None,
             fix: None,
@@ -220,6 +221,12 @@ impl Finding<'_> {
         if let Some((file, _)) = self.diagnostic.site.in_file() {
             return self.elsewhere(file, span, note);
         }
+        self
+    }
+
+    /// Marks a finding that only says what fctl has not checked.
+    pub fn names_gap(self) -> Self {
+        self.diagnostic.names_gap = true;
         self
     }
 

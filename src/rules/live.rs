@@ -299,6 +299,7 @@ impl<'a> LiveFindings<'a> {
             note: String::new(),
             site,
             rests_on_missing: false,
+            names_gap: false,
             key: None,
             related: Vec::new(),
             help: (!advice.is_empty()).then_some(advice),

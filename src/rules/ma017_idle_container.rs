@@ -23,6 +23,7 @@ The commands of containers with an image of the Flink project, and of services w
 - `jobmanager`, `taskmanager` or such a script as the last command of `bash -c`.
 - A word that the start script does not know, such as `sql-client`, `run` or `webclient`.
 - `flink sql-client`. As the last command of `bash -c`, it also counts with another image of Flink.
+- `flink run` as the command of the service that the TaskManagers call, in a compose file without a JobManager.
 - `start-jobmanager.sh` and `start-taskmanager.sh`, which Flink does not have.
 - A script that a compose file mounts and starts, but that the Git repository does not have.
 - A script of the project that a service starts, and that is not executable or has the line ends of Windows. This is a
@@ -113,6 +114,11 @@ fn texts_of(kind: &FaultKind) -> Option<(String, &str, &'static str)> {
             "this service has no command: the image prints how it is used, and exits".to_owned(),
             "add `command: jobmanager` to the JobManager, and `command: taskmanager` to each TaskManager",
             "the same here",
+        ),
+        FaultKind::ClientAsJobManager { service } => (
+            format!("the TaskManagers call `{service}`, but `flink run` only submits a job: no service starts a JobManager"),
+            "write `command: jobmanager` here, and submit the job from a further service with `flink run -m HOST:8081`",
+            "the same command",
         ),
         FaultKind::GatewayWithoutAddress => (
             "the SQL gateway has no `sql-gateway.endpoint.rest.address`: it exits at once".to_owned(),

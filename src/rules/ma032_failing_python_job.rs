@@ -76,20 +76,22 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         if let FaultKind::Python(python) = &fault.kind {
             let (message, help) = texts(python);
-            let severity = match python {
-                PythonFault::UnknownVersion | PythonFault::TooLong => Severity::Info,
-                _ if needed_versions(python).is_some_and(|versions| {
-                    !reported_versions.insert(versions) && !*has_comment
-                }) =>
-                {
-                    Severity::Info
-                }
-                _ => Severity::Warning,
+            let is_gap = matches!(python, PythonFault::UnknownVersion | PythonFault::TooLong);
+            let is_repeated = needed_versions(python)
+                .is_some_and(|versions| !reported_versions.insert(versions) && !*has_comment);
+            let severity = if is_gap || is_repeated {
+                Severity::Info
+            } else {
+                Severity::Warning
             };
-            findings
+
+            let finding = findings
                 .at(severity, fault.place, message)
                 .also(fault.other_places.iter().copied(), "the same here")
                 .help(help);
+            if is_gap {
+                finding.names_gap();
+            }
         }
     }
 }

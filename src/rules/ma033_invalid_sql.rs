@@ -51,16 +51,20 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
 
-        let severity = if matches!(mistake, SqlFault::UnknownVersion | SqlFault::UnreadTable) {
+        let is_gap = matches!(mistake, SqlFault::UnknownVersion | SqlFault::UnreadTable);
+        let severity = if is_gap {
             Severity::Info
         } else {
             Severity::Warning
         };
         let (message, help) = message_and_help(mistake);
-        findings
+        let finding = findings
             .at(severity, fault.place, message)
             .also(fault.other_places.iter().copied(), "the same here")
             .help(help);
+        if is_gap {
+            finding.names_gap();
+        }
     }
 }
 

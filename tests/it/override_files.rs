@@ -15,7 +15,7 @@ fn service(name: &str, fields: &str, options: &[&str]) -> String {
 }
 
 /// The services of a compose file with one fault, and a part of the message about it.
-fn faulty_clusters() -> [(String, &'static str); 9] {
+fn faulty_clusters() -> [(String, &'static str); 10] {
     let boss = |option| service("boss", BOSS, &[ADDRESS, option]);
     let worker = |option| service("worker", "command: taskmanager", &[ADDRESS, option]);
     let client = |fields| service("client", fields, &[ADDRESS]);
@@ -45,6 +45,10 @@ fn faulty_clusters() -> [(String, &'static str); 9] {
         (
             boss("") + &worker("") + &client("command: 'bin/sql-gateway.sh start-foreground'"),
             "it exits at once",
+        ),
+        (
+            service("boss", SUBMITS, &[ADDRESS]) + &worker(""),
+            "no service starts a JobManager",
         ),
         (service("boss", BOSS, &other) + &worker(""), "XF009"),
         (
@@ -76,5 +80,19 @@ fn only_an_override_file_that_can_change_flink_hides_its_faults() {
             let found = findings(&[("compose.yaml", &text), ("compose.override.yaml", &other)]);
             assert_eq!(found.contains(message), is_reported, "{text}{other}{found}");
         }
+    }
+}
+
+#[test]
+fn a_client_is_no_fault_if_another_job_manager_can_lead() {
+    let client = service("boss", SUBMITS, &[ADDRESS]);
+    let worker = |option| service("worker", "command: taskmanager", &[ADDRESS, option]);
+
+    for services in [
+        worker("high-availability.type: zookeeper"),
+        worker("") + &service("other", "command: jobmanager, hostname: boss", &[ADDRESS]),
+    ] {
+        let found = findings(&[("compose.yaml", &format!("services:\n{client}{services}"))]);
+        assert!(!found.contains("MA017"), "{found}");
     }
 }

@@ -245,3 +245,22 @@ fn a_watermark_needs_a_timestamp() {
         );
     }
 }
+
+#[test]
+fn each_kind_of_unchecked_sql_has_its_own_line() {
+    let sql = format!("{CLICKS};\n{};", CLICKS.replace("INT", "CHAR(3"));
+    let directory = repository(&[("a.sql", &sql)]);
+    let run = fctl(["validate", "a.sql", "--flink-version", "2.9"])
+        .dir(directory.path())
+        .run();
+    expect![[r#"
+        a.sql (job)
+
+          info [MA033] the SQL was not checked: the job may be for a Flink that fctl does not know (line 1)
+               help: to check it for a version that fctl knows, name that with --flink-version
+          info [MA033] this table was not checked completely: its brackets or quotes are not paired (line 2)
+               help: pair them; in Python, write the statement as one string
+
+        2 info in 1 file; fctl explain MA033 tells more; -v shows the info in full
+    "#]].assert_eq(&run.stdout);
+}

@@ -124,3 +124,18 @@ fn old_versions_accept_an_enforced_key_behind_a_column() {
         assert_finding("MA044", &files, expected);
     }
 }
+
+#[test]
+fn another_file_can_complete_a_table() {
+    let base = create_table("KAFKA").replace("TABLE t", "TABLE clicks");
+
+    for (statement, expected) in [
+        ("CREATE TABLE b WITH ('format' = 'json')\nLIKE `clicks`", ""),
+        ("ALTER TABLE shop.clicks SET ('format' = 'json')", ""),
+        ("SELECT a FROM clicks /*+ OPTIONS('format' = 'json') */", ""),
+        ("ALTER TABLE old_clicks ADD b INT", "lacks the option"),
+    ] {
+        let files = [("a.sql", &*base), ("jobs/b.sql", statement), CONFIG];
+        assert_finding("MA044", &files, expected);
+    }
+}

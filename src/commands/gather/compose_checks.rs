@@ -340,6 +340,7 @@ const fn can_be_overridden(kind: &FaultKind) -> bool {
             | FaultKind::DroppedCapability
             | FaultKind::ReadOnlyService
             | FaultKind::NoJobJar
+            | FaultKind::ClientAsJobManager { .. }
             | FaultKind::GatewayWithoutAddress
             | FaultKind::ClosedWebPort { .. }
             | FaultKind::NeedsRoot { .. }

@@ -11,7 +11,8 @@ use std::path::Path;
 pub(super) const fn is_only_about_flink(kind: &FaultKind) -> bool {
     matches!(
         kind,
-        FaultKind::ClientWithoutAddress { .. }
+        FaultKind::ClientAsJobManager { .. }
+            | FaultKind::ClientWithoutAddress { .. }
             | FaultKind::ClientWithoutInterval { .. }
             | FaultKind::ClosedWebPort { .. }
             | FaultKind::EarlyHeartbeatTimeout(_)

@@ -8,13 +8,15 @@ use super::directory_names::is_old_copy;
 use super::embedded;
 use super::file_text::{FileText, LoadedConfigs};
 use super::project_versions::{is_unpacked_flink, project_versions};
+use super::repository_lines::has_line;
 use crate::cli::shared::TargetArgs;
-use crate::config::manifest::{Manifest, file_name};
+use crate::config::manifest::{ContainerFault, FaultKind, Manifest, contains_any, file_name};
 use crate::config::{Source, decode};
 use crate::error::Error;
 use crate::flink::job_file::{JobLanguage, QueryText};
 use crate::flink::version::{ALL, Version};
 use crate::io::ConfigFile;
+use std::collections::HashSet;
 use std::path::Path;
 
 /// Directories with tests, which can replace PyFlink, with copies, or with the code of other
@@ -73,7 +75,12 @@ pub(super) fn load(
         None if content.contains("# /// script") => ALL.to_vec(),
         None => scope.map_or_else(|| ALL.to_vec(), |scope| versions_in(&scope, language)),
     };
-    let faults = language.find_faults(&content, &versions);
+    let mut faults = language.find_faults(&content, &versions);
+    if faults.iter().any(lacks_part_of_table)
+        && completes_table(file, &language.table_names(&content))
+    {
+        faults.retain(|fault| !lacks_part_of_table(fault));
+    }
     if file.by_walk && faults.is_empty() {
         return Vec::new();
     }
@@ -89,6 +96,24 @@ pub(super) fn load(
         args,
         options,
     )
+}
+
+const fn lacks_part_of_table(fault: &ContainerFault) -> bool {
+    matches!(&fault.kind, FaultKind::Table(mistake) if mistake.is_about_missing_part())
+}
+
+/// True if a line of the repository can add options or a primary key to one of the tables.
+fn completes_table(file: &ConfigFile, names: &HashSet<&str>) -> bool {
+    has_line(file, |line| {
+        let is_of_name = |c: char| c.is_alphanumeric() || c == '_';
+        if !line
+            .split(|c| !is_of_name(c))
+            .any(|word| names.contains(word))
+        {
+            return false;
+        }
+        contains_any(&line.to_lowercase(), &["/*+", "alter table ", "like "])
+    })
 }
 
 fn versions_in(scope: &ProjectScope, language: JobLanguage) -> Vec<Version> {

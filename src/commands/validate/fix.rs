@@ -314,6 +314,7 @@ mod tests {
             note: String::new(),
             site: FindingLocation::Znode(String::new()),
             rests_on_missing: false,
+            names_gap: false,
             key: None,
             related: Vec::new(),
             help: None,

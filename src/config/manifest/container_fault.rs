@@ -563,6 +563,10 @@ pub enum FaultKind {
     },
     /// No service of Flink has a command. The caller checks whether another file can add them.
     NoCommands,
+    /// The TaskManagers call this service, which runs `flink run`. No service starts a JobManager.
+    ClientAsJobManager {
+        service: String,
+    },
     /// `standalone-job` has no jar with a job.
     NoJobJar,
     /// A compose file starts a JobManager, but no TaskManager.

@@ -68,6 +68,17 @@ pub const KAFKA_METADATA: [&str; 7] = [
 ];
 
 impl TableFault {
+    /// True if `LIKE`, `ALTER TABLE` or a hint can add what the table lacks.
+    pub const fn is_about_missing_part(&self) -> bool {
+        matches!(
+            self,
+            Self::MissingCompanion { .. }
+                | Self::MissingKey
+                | Self::MissingOption { .. }
+                | Self::MisspeltOption { .. }
+        )
+    }
+
     pub const fn failing_use(&self) -> TableUse {
         match self {
             Self::WrongValue { failing_use, .. } | Self::MissingCompanion { failing_use, .. } => {

@@ -3,6 +3,7 @@
 //!
 //! Docker resolves only the names of containers that have a network in common with the caller.
 
+use super::called_script::file_name;
 use super::configured_container::{ConfiguredContainer, only_job_manager};
 use super::container_fault::{ContainerFault, FaultKind};
 use super::flink_container::{FlinkContainer, FlinkContainers};
@@ -12,18 +13,18 @@ use super::leader_options::{ADDRESS, turns_on_ha};
 use super::process::ImageMaker;
 use super::workload::image_maker;
 
-/// The faults of the TaskManagers in a file with one JobManager. The caller checks whether the file
+/// The faults of the TaskManagers in a file with at most one JobManager. The caller checks whether the file
 /// is merged with others.
 pub(super) fn unreached_job_manager(
     all: &[ConfiguredContainer<'_>],
     containers: &FlinkContainers,
 ) -> Vec<ContainerFault> {
-    let Some(job_manager) = only_job_manager(all) else {
-        return Vec::new();
-    };
     if containers.compose_file.has_unread_base() {
         return Vec::new();
     }
+    let Some(job_manager) = only_job_manager(all) else {
+        return Vec::from_iter(client_as_job_manager(all));
+    };
 
     let task_managers = all.iter().filter(|c| c.is_task_manager());
     let faults = task_managers.filter_map(|&task_manager| {
@@ -33,6 +34,35 @@ pub(super) fn unreached_job_manager(
             .or_else(|| unknown_host(job_manager, task_manager, containers))
     });
     faults.collect()
+}
+
+/// Reports a service that a TaskManager calls, and that only runs `flink run`.
+fn client_as_job_manager(all: &[ConfiguredContainer<'_>]) -> Option<ContainerFault> {
+    if all.iter().any(ConfiguredContainer::is_job_manager) {
+        return None;
+    }
+
+    let task_manager = *all.iter().find(|c| c.is_task_manager())?;
+    let called = written_address(task_manager)?;
+    let client = all
+        .iter()
+        .find(|c| c.container.name == called.text)?
+        .container;
+    let [program, action, ..] = &client.arguments[..] else {
+        return None;
+    };
+
+    // With high availability, the TaskManager can find a JobManager outside of this file.
+    let needs_address =
+        task_manager.shows_options() && !turns_on_ha(|key| task_manager.option(key));
+    let is_client = client.may_be_official()
+        && client.entrypoint.is_empty()
+        && file_name(&program.text) == "flink"
+        && action.text == "run";
+    let kind = FaultKind::ClientAsJobManager {
+        service: called.text,
+    };
+    (needs_address && is_client).then(|| client.official_fault(kind, program.span))
 }
 
 /// Reports a TaskManager that calls the service of the JobManager from another network.

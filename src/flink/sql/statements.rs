@@ -83,10 +83,14 @@ impl<'a> SqlStatement<'a> {
 
     /// The name of a table that exists only in Flink.
     fn stream_name(&self) -> Option<&'a str> {
+        let is_stream = self.option("'connector'")?.is(STREAM_CONNECTORS);
+        self.table_name().filter(|_| is_stream)
+    }
+
+    /// The name of a table, without that of its database. `None` for another statement.
+    pub(in crate::flink) fn table_name(&self) -> Option<&'a str> {
         let name = self.body.iter().take_while(|token| !token.is("(")).last()?;
-        self.option("'connector'")?
-            .is(STREAM_CONNECTORS)
-            .then(|| name.text.trim_matches('`'))
+        creates(&self.body, "table").then(|| name.text.trim_matches('`'))
     }
 
     /// The places of names, signs and the keys of options. Anything else can be a secret.

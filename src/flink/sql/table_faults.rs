@@ -151,7 +151,7 @@ pub(in crate::flink) fn table_faults(
             let mut of_table = option_faults(&options);
             of_table.extend(unfitting_key(&table.body, &options));
             of_table.extend(unknown_metadata(&table.body, &options));
-            of_table.retain(|(_, fault)| shows_whole_tables || !is_about_missing_part(fault));
+            of_table.retain(|(_, fault)| shows_whole_tables || !fault.is_about_missing_part());
             faults.extend(of_table);
         }
     }
@@ -182,16 +182,6 @@ fn extends_table(tokens: &[SqlToken<'_>]) -> bool {
             || pair[0].is("like") && !pair[1].is_string()
             || pair[0].is(")") && is_placeholder(pair[1])
     })
-}
-
-const fn is_about_missing_part(fault: &TableFault) -> bool {
-    matches!(
-        fault,
-        TableFault::MissingCompanion { .. }
-            | TableFault::MissingKey
-            | TableFault::MissingOption { .. }
-            | TableFault::MisspeltOption { .. }
-    )
 }
 
 fn option_faults(options: &TableOptions<'_>) -> Vec<(Span, TableFault)> {
