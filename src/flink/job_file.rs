@@ -11,8 +11,8 @@ use crate::config::Span;
 use crate::config::manifest::{ContainerFault, FaultKind, SqlFault, merge_same};
 use std::collections::HashSet;
 
-/// Each table and each catalog of Flink SQL that fctl checks has one of these texts.
-const STATEMENT_TEXTS: [&str; 2] = ["'connector'", "'type'"];
+/// The keys that say which kind of table or catalog a statement creates.
+const KIND_KEYS: [&str; 2] = ["'connector'", "'type'"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum JobLanguage {
@@ -136,10 +136,10 @@ fn contains(text: &[u8], words: &str) -> bool {
     memchr::memmem::find(text, words.as_bytes()).is_some()
 }
 
-/// A quick test for a statement that fctl checks. Most `.sql` files are for a database.
+/// False if a file has nothing that fctl checks. That is much faster than splitting it into tokens.
 fn may_have_sql(text: &[u8]) -> bool {
     let has_key = |start: &&str| contains(text, &format!("'{start}"));
-    STATEMENT_TEXTS.iter().any(|words| contains(text, words)) || KEY_BEGINNINGS.iter().any(has_key)
+    KIND_KEYS.iter().any(|words| contains(text, words)) || KEY_BEGINNINGS.iter().any(has_key)
 }
 
 fn with_kind<T>(faults: Vec<(Span, T)>, kind: fn(T) -> FaultKind) -> Vec<ContainerFault> {

@@ -1,4 +1,4 @@
-//! Checks the options that a job sets itself: with `SET` in SQL, or in the configuration of PyFlink.
+//! Checks the options that a job sets itself: with `SET` in SQL, or in PyFlink.
 
 use super::catalogue::{self, KeyMeaning, Spec, Type};
 use super::options::{STRATEGY, STRATEGY_OLD};
@@ -8,6 +8,7 @@ use super::same_value::is_default_value;
 use super::{Version, convert};
 use crate::config::manifest::{JobOptionFault, OptionMistake};
 use crate::config::{Raw, Reader, Span};
+use strsim::osa_distance;
 
 /// How the keys begin that a job can set. A running cluster has already read the others.
 pub(super) const KEY_BEGINNINGS: [&str; 8] = [
@@ -80,6 +81,9 @@ pub(super) fn option_faults(
 
     let faults = all.iter().take(MOST_OPTIONS).filter_map(|option| {
         let mistake = key_mistake(option, versions).or_else(|| value_mistake(option, versions))?;
+        if is_replaced(option, all, newest) {
+            return None;
+        }
 
         // A job for several versions can set both names.
         if let OptionMistake::Misspelt { meant: name, .. } | OptionMistake::OtherName { name } =
@@ -97,6 +101,12 @@ pub(super) fn option_faults(
         Some((option.place, fault))
     });
     faults.collect()
+}
+
+/// True for an old key if the job also sets the current one, which Flink reads first.
+fn is_replaced(option: &JobOption<'_>, all: &[JobOption<'_>], version: Version) -> bool {
+    let current = spec_of(option.key, version).filter(|spec| spec.key != option.key);
+    current.is_some_and(|spec| all.iter().any(|other| other.key == spec.key))
 }
 
 /// True if the job sets an option under a key that the version reads.
@@ -143,14 +153,20 @@ fn key_mistake(option: &JobOption<'_>, versions: &[Version]) -> Option<OptionMis
 /// `None` unless the key is similar to that of an option which a job can set.
 fn misspelt_key(option: &JobOption<'_>, versions: &[Version]) -> Option<OptionMistake> {
     let newest = *versions.last()?;
-    let similar = catalogue::most_similar_key(option.key, newest)?.key;
-    let meant = name_for_all(similar, versions).unwrap_or(similar);
-
+    let similar = catalogue::most_similar_key(option.key, newest)?;
+    let meant = name_for_all(similar.key, versions).unwrap_or(similar.key);
     let corrected = JobOption::new(meant, option.value, option.place)?;
-    Some(OptionMistake::Misspelt {
-        meant,
-        takes_value: refused_value(&corrected, newest).is_none(),
-    })
+
+    // Any value fits a text, so it does not show whether the job means this option. The options
+    // for restarts depend on the strategy.
+    let is_text = spec_of(meant, newest)?.kind == Type::String;
+    let is_misspelt_directory =
+        option.key.ends_with("dir") && osa_distance(option.key, similar.similar_to) == 1;
+    let is_sure = (!is_text || is_misspelt_directory)
+        && !meant.starts_with(STRATEGY_OLD)
+        && refused_value(&corrected, newest).is_none();
+
+    Some(OptionMistake::Misspelt { meant, is_sure })
 }
 
 fn is_of_old_client(key: &str) -> bool {
@@ -202,22 +218,17 @@ fn refused_value(option: &JobOption<'_>, version: Version) -> Option<OptionMista
         .then_some(OptionMistake::WrongType { option: spec.key })
 }
 
-/// False for `{interval}`, `${INTERVAL}` and `%s`. Scripts also replace words such as `INTERVAL`, so
-/// capitals only count if they begin like a value of the option.
+/// False for `{interval}`, `${INTERVAL}` and `%s`. Scripts also replace words such as `INTERVAL`
+/// and `my_interval`, so these only count if they are nearly a value of the option.
 fn is_literal(value: &str, spec: &Spec) -> bool {
-    const SAME_LETTERS: usize = 4;
-
     let is_plain = |c: char| c.is_ascii_alphanumeric() || ".,-_ ".contains(c);
-    if !value.chars().all(is_plain) || value.contains("__") {
+    if value.is_empty() || !value.chars().all(is_plain) || value.contains("__") {
         return false;
     }
 
-    let start = value.get(..SAME_LETTERS).unwrap_or(value);
-    let begins_like_choice = || {
-        let mut choices = spec.choices();
-        !start.is_empty() && choices.any(|choice| choice.to_uppercase().starts_with(start))
-    };
-    value.contains(char::is_lowercase)
-        || value.starts_with(char::is_numeric)
-        || begins_like_choice()
+    let is_capitals = !value.contains(char::is_lowercase) && !value.starts_with(char::is_numeric);
+    let may_be_replaced = is_capitals || value.contains('_') && !spec.key.starts_with(STRATEGY_OLD);
+    let start = value.to_uppercase().replace('-', "_");
+    let mut choices = spec.choices();
+    !may_be_replaced || choices.any(|choice| choice.to_uppercase().starts_with(&start))
 }

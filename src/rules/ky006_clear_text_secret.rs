@@ -31,7 +31,7 @@ one finding. fctl never shows the values, in any output.
 
 The variables of Flink's containers count, too, if their values look generated: those in the file itself, and those in an
 `env_file` that Git tracks. A default such as `${KEY:-...}` and the password in a URL are such values, and so is an option that is
-commented out in a configuration file. The rule also reports the password of a table in a `.sql` file or a job for PyFlink,
+commented out in a configuration file. The rule also reports the password of a table or catalog in SQL or a job for PyFlink,
 if its server has a public address, and the password has eight or more characters, with letters and digits. fctl does not search
 Java for secrets.
 

@@ -9,7 +9,7 @@ pub(super) static RULE: Rule = Rule {
     id: "KY027",
     name: "job-option",
     severity: Severity::Warning,
-    summary: "A job in SQL or Python sets an option that Flink ignores, or a value that it refuses",
+    summary: "A job in SQL or Python sets an option whose key Flink ignores, or whose value Flink refuses",
     explain: "\
 ## What it checks
 Each `SET 'key' = 'value';` in a `.sql` file, and each call such as `config.set_string(\"key\", \"value\")` in a job for PyFlink:
@@ -49,7 +49,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
 
-        // A job can do without most of these options.
+        // Jobs mostly work without an option that their version does not have.
         let severity = if matches!(option.mistake, OptionMistake::Absent { .. }) {
             Severity::Info
         } else {
@@ -69,13 +69,13 @@ fn message_and_help(fault: &JobOptionFault, version: Version) -> (String, String
     let refused = format!("`{key}` cannot have this value: Flink throws when it reads the option");
 
     match &fault.mistake {
-        OptionMistake::Misspelt { meant, takes_value } => (
+        OptionMistake::Misspelt { meant, is_sure } => (
             format!("Flink ignores `{key}`: it has no such option"),
-            if *takes_value {
+            if *is_sure {
                 format!("write `{meant}` if you mean that option; otherwise delete this one")
             } else {
                 format!(
-                    "delete this option, or write `{meant}` with another value: `fctl explain {meant}` shows its type"
+                    "delete this option, or replace it by one that fits its purpose and value; `fctl explain {meant}` describes the most similar one"
                 )
             },
         ),

@@ -104,13 +104,12 @@ fn message_and_help(fault: &TableFault) -> (String, String) {
             "a table for `upsert-kafka` needs a primary key".to_owned(),
             "add `PRIMARY KEY (...) NOT ENFORCED` with the columns in the key of the messages".to_owned(),
         ),
-        TableFault::UnknownMetadata { is_of_format } => (
+        TableFault::UnknownMetadata => (
             "the connector for Kafka has no metadata with this name".to_owned(),
-            if *is_of_format {
-                "behind `METADATA FROM`, write `value.` in front of the name".to_owned()
-            } else {
-                format!("delete the column, or name one of these behind `METADATA FROM`: {}", KAFKA_METADATA.join(", "))
-            },
+            format!(
+                "write `METADATA FROM` with one of {}, or with `value.` in front of a name that the format offers; otherwise delete the column",
+                KAFKA_METADATA.join(", ")
+            ),
         ),
     };
 

@@ -8,7 +8,7 @@ use expect_test::expect;
 /// A search needs a configuration, too.
 const CONFIG: (&str, &str) = ("conf/flink-conf.yaml", "rest.port: 8081\n");
 
-/// The findings for some options. They must be the same for a catalog, a table, and a job in Python.
+/// The findings for some options. They must be the same for a catalog, a table and Python.
 fn check(options: &str) -> String {
     let catalog = format!("CREATE CATALOG lake WITH ('type' = 'iceberg', {options})");
     let table = format!("CREATE TABLE t (a INT) WITH ('connector' = 'iceberg', {options})");
@@ -68,7 +68,7 @@ fn a_report_shows_no_value_of_a_catalog() {
 
           warning [MA045] for Flink, Iceberg has no `catalog-type` `jdbc`: no job can use this catalog
            ╭─[a.sql:2:23]
-         1 │ CREATE CATALOG lake COMMENT ****** WITH (
+         1 │ CREATE CATALOG ****** WITH (
          2 │   'type' = ******, 'catalog-type' = ******,
            ·                    ──────────────
          3 │   'jdbc.password' = ******);
@@ -82,4 +82,33 @@ fn a_report_shows_no_value_of_a_catalog() {
             .run()
             .stdout,
     );
+}
+
+#[test]
+fn a_catalog_changes_no_fingerprint_of_a_table() {
+    const TABLE: &str = "CREATE TABLE t (a INT) WITH ('connector' = 'datagen',);";
+
+    let fingerprint = |before: &str| {
+        let directory = repository(&[("a.sql", &format!("{before}\n{TABLE}"))]);
+        let command = fctl(["validate", "a.sql", "--format", "gitlab"]);
+        command.dir(directory.path()).run().json()[0]["fingerprint"].clone()
+    };
+    let alone = fingerprint("");
+    assert!(alone.is_string());
+    assert_eq!(
+        fingerprint("CREATE CATALOG c WITH ('type' = 'paimon',);"),
+        alone
+    );
+}
+
+#[test]
+fn the_password_of_a_public_catalog_is_reported() {
+    for options in [
+        "'type' = 'jdbc', 'base-url' = 'jdbc:postgresql://db.wren.io', 'password'",
+        "'type' = 'paimon', 'uri' = 'jdbc:postgresql://db.wren.io/a', 'jdbc.password'",
+    ] {
+        let sql = format!("CREATE CATALOG c WITH ({options} = 'Zq8h7Kq2Xk4')");
+        let found = findings(&[("a.sql", &sql), CONFIG]);
+        assert!(found.contains("KY006") && !found.contains("Kq2"), "{found}");
+    }
 }

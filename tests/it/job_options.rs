@@ -53,6 +53,8 @@ fn options_that_can_work_have_no_finding() {
         ("execution.checkpointing.timeout", "TIMEOUT"),
         ("execution.checkpointing.min-pause", "%s"),
         ("execution.runtime-mode", "__mode__"),
+        ("execution.runtime-mode", "AUTO_MODE"),
+        ("parallelism.default", "my_parallelism"),
         ("execution.{name}.interval", "1s"),
         ("table.exec.hive.infer-source-parallelism", "false"),
         ("table.exec.iceberg.fetch-batch-record-count", "10"),
@@ -64,13 +66,50 @@ fn options_that_can_work_have_no_finding() {
         ("state.checkpoints.dir", "/a"),
     ];
     assert_eq!(check("1.18.1", &options), "");
+    let backends = [
+        ("state.backend", "filesystem"),
+        ("state.backend.type", "hashmap"),
+    ];
+    assert_eq!(check("2.3.0", &backends), "");
     assert_eq!(check("1.13.6", &[("execution.result-mode", "tableau")]), "");
+}
+
+#[test]
+fn the_sql_client_trims_a_value() {
+    let job = ("a.sql", "SET 'execution.runtime-mode' = 'batch ';");
+    assert_finding("KY027", &[job, CONFIG], "");
+}
+
+#[test]
+fn a_statement_needs_no_semicolon_in_front_of_it() {
+    for before in ["{% if a %}", "SET 'pipeline.name' = 'a'", "USE shop"] {
+        let sql = format!("{before}\nSET 'execution.runtime-mode' = 'stream';");
+        assert_finding("KY027", &[("a.sql", &sql), CONFIG], "STREAMING");
+    }
+}
+
+/// With the most similar option, these jobs would fail, or still lack what they want.
+#[test]
+fn a_doubtful_option_is_not_recommended() {
+    for option in [
+        ("state.backend.dir", "/a"),
+        ("state.backend.rocksdb.dir", "/a"),
+        ("state.checkpoint.storage", "s3://a/b"),
+        ("state.savepoint.path", "s3://a/savepoint-1"),
+        ("restart-strategy.failure-rate-interval", "5 min"),
+    ] {
+        let found = check("2.3.0", &[option]);
+        assert!(
+            found.contains("KY027") && !found.contains("write"),
+            "{found}"
+        );
+    }
 }
 
 #[test]
 fn other_programs_have_set_too() {
     for job in [
-        ("a.sql", "UPDATE a SET 'state.checkpoint.dir' = 'b';"),
+        ("a.sql", "UPDATE a SET state.checkpoint.dir = 'b';"),
         ("a.sql", "-- SET 'state.checkpoint.dir' = 'b';"),
         ("a.py", "import pyflink\nredis.set('state.dir', 'b')"),
     ] {

@@ -103,8 +103,9 @@ fn tables_that_can_work_have_no_finding() {
         create_table("METADATA:{name} KAFKA format=json"),
         create_table("KAFKA format=json").replace(
             "a INT",
-            "metadata STRING, a ROW<b INT, metadata INT>, c AS b || metadata, `offset` BIGINT METADATA, \
-             headers MAP<STRING, BYTES> METADATA VIRTUAL, `timestamp` TIMESTAMP(3) METADATA",
+            "metadata STRING, a ROW<b INT, metadata INT>, c AS b || metadata, d AS b > 1, \
+             e map<string, bytes> metadata from 'headers', `offset` BIGINT METADATA, \
+             headers map<string, bytes> METADATA VIRTUAL, `timestamp` TIMESTAMP(3) METADATA",
         ),
         with_placeholder("KAFKA", "WITH ("),
         with_placeholder("UPSERT", "a INT"),

@@ -1,5 +1,5 @@
-//! What a missing jar (MA026), HDFS without Hadoop (XF004) and the job's own options (KY027) do to a
-//! real job.
+//! What a missing jar (MA026), HDFS without Hadoop (XF004) and wrong options of the job (KY027) do
+//! to a real job.
 
 use crate::ask;
 use crate::jars::class_path;

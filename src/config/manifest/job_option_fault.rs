@@ -14,8 +14,8 @@ pub enum OptionMistake {
     /// No version has the key, but one that is similar.
     Misspelt {
         meant: &'static str,
-        /// False if the value does not fit that option.
-        takes_value: bool,
+        /// False if the job can mean another option, or if the value does not fit this one.
+        is_sure: bool,
     },
     /// Only other versions have the key. `name` is the one that the job's versions read instead.
     OtherName { name: &'static str },

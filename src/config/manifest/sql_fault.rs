@@ -50,10 +50,7 @@ pub enum TableFault {
     /// A table for `upsert-kafka` has no primary key.
     MissingKey,
     /// A column with `METADATA` names none of [`KAFKA_METADATA`].
-    UnknownMetadata {
-        /// True if the format has it, so that only `value.` is missing.
-        is_of_format: bool,
-    },
+    UnknownMetadata,
 }
 
 /// What a column of a table for Kafka can read with `METADATA FROM`.
@@ -84,7 +81,7 @@ impl TableFault {
             Self::WrongValue { failing_use, .. } | Self::MissingCompanion { failing_use, .. } => {
                 *failing_use
             }
-            Self::ContraryOptions | Self::UnknownMetadata { .. } => TableUse::Reading,
+            Self::ContraryOptions | Self::UnknownMetadata => TableUse::Reading,
             _ => TableUse::Any,
         }
     }

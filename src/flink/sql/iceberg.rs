@@ -7,7 +7,7 @@ use super::table_options::written_options;
 use crate::config::Span;
 use crate::config::manifest::CatalogFault;
 
-/// Catalogs that Iceberg has, but whose names it accepts only from other engines. Each has its class.
+/// The names that are no `catalog-type` for Flink, each with the class of its catalog.
 const CLASSES: [(&str, &str); 3] = [
     ("glue", "org.apache.iceberg.aws.glue.GlueCatalog"),
     ("jdbc", "org.apache.iceberg.jdbc.JdbcCatalog"),

@@ -18,28 +18,23 @@ pub(super) fn unknown_metadata(
     let faults = entries(columns).into_iter().filter_map(|entry| {
         let (key, place) = metadata_key(entry)?;
         let is_right = KAFKA_METADATA.contains(&key) || key.starts_with("value.");
-        let is_of_format = options.format() == Some("debezium-json") && is_of_debezium(key);
-        (is_literal(key) && !is_right)
-            .then_some((place, TableFault::UnknownMetadata { is_of_format }))
+        (is_literal(key) && !is_right).then_some((place, TableFault::UnknownMetadata))
     });
     faults.collect()
-}
-
-fn is_of_debezium(key: &str) -> bool {
-    let of_source = ["database", "properties", "schema", "table", "timestamp"];
-    ["ingestion-timestamp", "schema"].contains(&key)
-        || key
-            .strip_prefix("source.")
-            .is_some_and(|rest| of_source.contains(&rest))
 }
 
 /// The tokens of each column. A type such as `MAP<STRING, BYTES>` has a comma of its own.
 fn entries<'t, 'a>(columns: &'t [SqlToken<'a>]) -> Vec<&'t [SqlToken<'a>]> {
     let mut all = Vec::new();
-    let (mut start, mut open_types) = (None, 0_isize);
+    let (mut start, mut open_types) = (None, 0_usize);
 
     for (index, (token, depth)) in columns.iter().zip(depths(columns)).enumerate() {
-        open_types += isize::from(token.is("<")) - isize::from(token.is(">"));
+        // A computed column can have these signs, too.
+        let opens_type =
+            token.is("<") && columns[index.saturating_sub(1)].is("array map multiset row");
+        open_types =
+            (open_types + usize::from(opens_type)).saturating_sub(usize::from(token.is(">")));
+
         let is_border = depth == 1 && token.is(",") && open_types == 0
             || depth == 1 && token.is("(")
             || depth == 0 && token.is(")");

@@ -11,7 +11,7 @@ const MOST_PASSWORDS: usize = 50;
 
 /// The options of connectors that name the server.
 const SERVER_KEYS: &str =
-    "'fenodes' 'hostname' 'hosts' 'jdbc-url' 'properties.bootstrap.servers' 'uri' 'url'";
+    "'base-url' 'fenodes' 'hostname' 'hosts' 'jdbc-url' 'properties.bootstrap.servers' 'uri' 'url'";
 
 /// Other endings can be those of a private network, or of a Service in Kubernetes.
 const PUBLIC_DOMAINS: [&str; 8] = ["cloud", "cn", "co", "com", "io", "net", "org", "tech"];
@@ -54,7 +54,7 @@ fn secret_in(key: SqlToken<'_>, value: &str) -> Option<SecretVariable> {
             .split(['"', '\'', '\\', ';'])
             .find(|part| !part.is_empty())?
     } else {
-        key.is("'password' 'properties.password'")
+        key.is("'jdbc.password' 'password' 'properties.password'")
             .then_some(value)?
     };
 

@@ -19,16 +19,16 @@ const CATALOG_TYPES: &str = "'fluss' 'hive' 'iceberg' 'jdbc' 'paimon'";
 pub enum QueryText {
     /// For reports: only `AS name`. Without a semicolon, any text can follow a query.
     Aliases,
-    /// For fingerprints, which stored baselines depend on: the lines with `AS name`. Catalogs and `SET`
-    /// stay masked.
+    /// For fingerprints, which stored baselines depend on: the lines with `AS name`. Catalogs and
+    /// `SET` stay masked.
     LinesWithAliases,
 }
 
 pub(in crate::flink) struct SqlStatement<'a> {
-    /// All tokens of a query. For a table, those up to the end of its columns. For a catalog, those in
-    /// front of `WITH`.
+    /// All tokens of a query. For a table, those up to the end of its columns. For a catalog, only
+    /// `CREATE CATALOG`.
     pub(super) body: Vec<SqlToken<'a>>,
-    /// The options of a table or a catalog, from `WITH` to the closing bracket. Empty for a query.
+    /// The options, from `WITH` to the closing bracket. Empty for a query.
     pub(super) options: Vec<SqlToken<'a>>,
 }
 
@@ -56,13 +56,11 @@ impl<'a> SqlStatement<'a> {
 
     /// `None` unless the tokens create a common catalog of Flink.
     fn catalog(tokens: &[SqlToken<'a>]) -> Option<Self> {
+        let body = tokens.get(..2).filter(|start| creates(start, "catalog"))?;
         let options_start = tokens.iter().position(|token| token.is("with"))?;
-        let (body, rest) = tokens.split_at(options_start);
         let catalog = Self {
-            options: through_brackets(rest)
-                .filter(|_| creates(body, "catalog"))?
-                .to_vec(),
             body: body.to_vec(),
+            options: through_brackets(&tokens[options_start..])?.to_vec(),
         };
 
         let is_known = catalog.option("'type'")?.is(CATALOG_TYPES);
@@ -177,16 +175,13 @@ fn keys_and_signs<'t, 'a>(options: &'t [SqlToken<'a>]) -> impl Iterator<Item = &
     keys.chain(options.iter().filter(|token| token.is("with ( ) , =")))
 }
 
-/// The catalogs, the tables with a connector, and each `INSERT` and view that reads a stream among these
-/// tables. `parts` are the tokens of each text with SQL.
+/// The tables with a connector, each `INSERT` and view that reads a stream among them, and the
+/// catalogs. `parts` are the tokens of each text with SQL.
 pub(in crate::flink) fn flink_statements<'a>(parts: &[Vec<SqlToken<'a>>]) -> Vec<SqlStatement<'a>> {
     let all = parts
         .iter()
         .flat_map(|part| part.chunk_by(continues_statement));
-    let mut statements: Vec<_> = all
-        .clone()
-        .filter_map(|tokens| SqlStatement::table(tokens).or_else(|| SqlStatement::catalog(tokens)))
-        .collect();
+    let mut statements: Vec<_> = all.clone().filter_map(SqlStatement::table).collect();
 
     let streams: HashSet<&str> = statements
         .iter()
@@ -195,13 +190,16 @@ pub(in crate::flink) fn flink_statements<'a>(parts: &[Vec<SqlToken<'a>>]) -> Vec
     let reads_stream = |pair: &[SqlToken<'_>]| {
         pair[0].is("from table") && streams.contains(pair[1].text.trim_matches('`'))
     };
-    let queries = all.filter(|tokens| {
+    let queries = all.clone().filter(|tokens| {
         (tokens[0].is("insert") || creates(tokens, "view")) && tokens.windows(2).any(reads_stream)
     });
     statements.extend(queries.map(|tokens| SqlStatement {
         body: tokens.to_vec(),
         options: Vec::new(),
     }));
+
+    // Stored fingerprints depend on the first place of a finding, so the catalogs come last.
+    statements.extend(all.filter_map(SqlStatement::catalog));
     statements
 }
 
