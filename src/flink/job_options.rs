@@ -4,7 +4,6 @@ use super::catalogue::{self, KeyMeaning, Spec, Type};
 use super::options::{STRATEGY, STRATEGY_OLD};
 use super::removed_values::find_removed;
 use super::restart::StrategyName;
-use super::same_value::is_default_value;
 use super::{Version, convert};
 use crate::config::manifest::{JobOptionFault, OptionMistake};
 use crate::config::{Raw, Reader, Span};
@@ -62,12 +61,6 @@ impl<'a> JobOption<'a> {
 
         is_for_jobs.then_some(Self { key, value, place })
     }
-
-    /// True if the option `key` has this value anyway.
-    fn is_default_of(&self, key: &str, version: Version) -> bool {
-        self.value
-            .is_some_and(|value| is_default_value(&Raw::Str(value.to_owned()), key, version))
-    }
 }
 
 /// A fault must hold in all `versions`, which are sorted.
@@ -88,7 +81,7 @@ pub(super) fn option_faults(
         // A job for several versions can set both names.
         if let OptionMistake::Misspelt { meant: name, .. } | OptionMistake::OtherName { name } =
             mistake
-            && (option.is_default_of(name, newest) || sets_option(all, name, newest))
+            && sets_option(all, name, newest)
         {
             return None;
         }
@@ -147,7 +140,7 @@ fn key_mistake(option: &JobOption<'_>, versions: &[Version]) -> Option<OptionMis
         return Some(OptionMistake::OtherName { name });
     }
     let available = releases.describe();
-    (!option.is_default_of(key, releases.last()?)).then_some(OptionMistake::Absent { available })
+    Some(OptionMistake::Absent { available })
 }
 
 /// `None` unless the key is similar to that of an option which a job can set.

@@ -113,10 +113,6 @@ fn is_duration_elsewhere(spec: &Spec) -> bool {
 /// True if an entry sets an option to the value that it has anyway. It does no harm then that Flink
 /// ignores the entry.
 pub fn is_default(entry: &Entry, option: &str, version: Version) -> bool {
-    is_default_value(&entry.raw, option, version)
-}
-
-pub(super) fn is_default_value(raw: &Raw, option: &str, version: Version) -> bool {
     /// The catalogue writes durations as `PT10S`, also for versions that do not read this form.
     const OF_CATALOGUE: DurationGrammar = DurationGrammar {
         short_minute: true,
@@ -131,9 +127,9 @@ pub(super) fn is_default_value(raw: &Raw, option: &str, version: Version) -> boo
         return false;
     };
 
-    let text = raw.java_text();
+    let text = entry.text();
     let is_same_amount = match spec.kind {
-        Type::Duration => convert::duration(raw, version)
+        Type::Duration => convert::duration(&entry.raw, version)
             .is_ok_and(|duration| value::parse_duration(&default, OF_CATALOGUE) == Ok(duration)),
         Type::MemorySize => {
             value::parse_memory(&text).is_ok_and(|bytes| value::parse_memory(&default) == Ok(bytes))

@@ -5,8 +5,9 @@ use super::ky001_corrected_sizes::UnfittingSizes;
 use super::nearest::nearest;
 use super::{Findings, Subject};
 use crate::config::placeholder::has_placeholder;
+use crate::config::value::parse_bool;
 use crate::config::{Entry, Span};
-use crate::flink::catalogue::{SimilarKey, find_option};
+use crate::flink::catalogue::{SimilarKey, Type, find_option};
 use crate::flink::convert::check_value;
 use crate::flink::options;
 use crate::flink::same_value::have_same_value;
@@ -82,7 +83,13 @@ pub(super) fn report_similar_keys(
         .also(other_places, "ignored, too")
         .help(help);
 
-    if !is_size_with_limits(&entry.key, similar.key) && !is_replaced_cache(subject, similar.key) {
+    let mut entries = same.iter();
+    let needs_other_value =
+        entries.any(|(entry, similar)| has_unfit_value(subject, entry, similar.key));
+    if !needs_other_value
+        && !is_size_with_limits(&entry.key, similar.key)
+        && !is_replaced_cache(subject, similar.key)
+    {
         let title = format!("write `{}`", similar.key);
         finding.fix(title, false, renaming_edits(subject, same));
     }
@@ -250,7 +257,25 @@ fn place_hint_text(subject: &Subject<'_>, entry: &Entry, key: &str) -> &'static 
 fn has_unfit_value(subject: &Subject<'_>, entry: &Entry, key: &str) -> bool {
     let (version, reader) = (subject.version(), subject.target.reader);
     let spec = find_option(key, version).filter(|_| !has_placeholder(&entry.text()));
-    spec.is_some_and(|spec| check_value(&spec, &entry.raw, version, reader).is_err())
+    spec.is_some_and(|spec| {
+        check_value(&spec, &entry.raw, version, reader).is_err()
+            || spec.kind == Type::String && is_unfit_text(key, &entry.text())
+    })
+}
+
+/// The type `String` takes any value. But `true` is no directory, and neither a number nor a path
+/// names a strategy.
+fn is_unfit_text(key: &str, value: &str) -> bool {
+    const WITH_NAMES: [[&str; 2]; 4] = [
+        [options::HA_MODE, options::HA_MODE_OLD],
+        [options::STRATEGY, options::STRATEGY_OLD],
+        options::CHECKPOINT_STORAGE,
+        options::STATE_BACKEND,
+    ];
+
+    let takes_name = WITH_NAMES.as_flattened().contains(&key);
+    let is_switch = parse_bool(value).is_some();
+    is_switch || takes_name && (value.starts_with(char::is_numeric) || value.contains('/'))
 }
 
 /// True if the first parts of two keys are equal, apart from typing errors.

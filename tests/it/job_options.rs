@@ -60,8 +60,7 @@ fn options_that_can_work_have_no_finding() {
         ("table.exec.iceberg.fetch-batch-record-count", "10"),
         ("pipeline.input.topic", "orders"),
         ("state.backend", "gemini"),
-        // The default, and a second name beside the right one.
-        ("table.exec.minibatch.enabled", "false"),
+        // A second name beside the right one.
         ("execution.checkpointing.dir", "/a"),
         ("state.checkpoints.dir", "/a"),
     ];
@@ -72,6 +71,12 @@ fn options_that_can_work_have_no_finding() {
     ];
     assert_eq!(check("2.3.0", &backends), "");
     assert_eq!(check("1.13.6", &[("execution.result-mode", "tableau")]), "");
+}
+
+/// The cluster can have another value than Flink's default.
+#[test]
+fn an_ignored_key_counts_with_the_default_as_its_value() {
+    assert!(check("2.3.0", &[("pipeline.parallelism", "1")]).contains("KY027"));
 }
 
 #[test]
@@ -214,18 +219,4 @@ fn a_comment_ignores_one_option() {
         found.contains("pipeline.parallelism") && !found.contains("checkpoint"),
         "{found}"
     );
-}
-
-/// The option with the most similar name would break the job or its state.
-#[test]
-fn a_configuration_gets_the_same_help_for_invented_keys() {
-    for (line, meant) in [
-        ("execution.mode: batch", "`execution.runtime-mode`"),
-        ("execution.parallelism: 4", "`parallelism.default`"),
-        ("pipeline.parallelism: 4", "`parallelism.default`"),
-        ("restart-strategy.attempts: 3", ".fixed-delay.attempts`"),
-        ("restart-strategy.delay: 3 s", ".fixed-delay.delay`"),
-    ] {
-        assert_finding("KY001", &[("flink-conf.yaml", line)], meant);
-    }
 }

@@ -85,6 +85,7 @@ mod image_defaults;
 mod image_names;
 mod images_and_connectors;
 mod included_files;
+mod invented_keys;
 mod job_clients;
 mod job_code;
 mod job_images;

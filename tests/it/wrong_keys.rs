@@ -59,8 +59,9 @@ const WRONG: [(&str, &str, &str); 8] = [
 #[test]
 fn misspelt_keys_are_errors_with_the_key_that_was_meant() {
     for (key, version, meant) in WRONG {
+        let value = if key.contains(".type") { "none" } else { "3" };
         let found = findings(
-            &format!("{key}: 3\n"),
+            &format!("{key}: {value}\n"),
             &["--flink-version", version, "--select", "KY001"],
         );
         assert_eq!(found.len(), 1, "{key} in {version}");

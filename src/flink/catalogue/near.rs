@@ -24,39 +24,52 @@ const WORDS_FOR_DIR: [&str; 5] = ["path", "directory", "folder", "location", "ur
 
 /// Invented keys that are more similar to another option than to the one that people mean.
 #[rustfmt::skip]
-const MEANT: [(&str, &str); 11] = [
+const MEANT: [(&str, &str); 19] = [
     ("execution.checkpointing", "execution.checkpointing.interval"),
     ("execution.checkpointing.enable", "execution.checkpointing.interval"),
     ("execution.checkpointing.enabled", "execution.checkpointing.interval"),
     ("execution.mode", "execution.runtime-mode"),
     ("execution.parallelism", "parallelism.default"),
+    ("high-availability.zookeeper.path", "high-availability.zookeeper.path.root"),
     ("pipeline.execution-mode", "execution.runtime-mode"),
     ("pipeline.parallelism", "parallelism.default"),
     ("restart-strategy.attempts", "restart-strategy.fixed-delay.attempts"),
     ("restart-strategy.delay", "restart-strategy.fixed-delay.delay"),
+    ("restart-strategy.failure-rate-interval", "restart-strategy.failure-rate.failure-rate-interval"),
+    ("restart-strategy.failure-rate.interval", "restart-strategy.failure-rate.failure-rate-interval"),
+    ("restart-strategy.fixed-delay", "restart-strategy.fixed-delay.attempts"),
+    ("restart-strategy.retries", "restart-strategy.fixed-delay.attempts"),
+    ("state.backend.dir", "state.checkpoints.dir"),
+    ("state.backend.fs.dir", "state.checkpoints.dir"),
+    ("state.backend.rocksdb.dir", "state.backend.rocksdb.localdir"),
     ("taskmanager.memory.heap.size", "taskmanager.memory.task.heap.size"),
     ("taskmanager.memory.managed", "taskmanager.memory.managed.size"),
 ];
 
 /// The key of a Flink version that is most similar to `key`. `None` if no key is similar enough.
 pub fn most_similar_key(key: &str, version: Version) -> Option<SimilarKey> {
-    let with_dir = || {
-        let (start, last_word) = key.rsplit_once(['.', '-'])?;
-        let means_dir = WORDS_FOR_DIR.contains(&last_word.to_lowercase().as_str());
-        let key_with_dir = means_dir.then(|| format!("{start}.dir"))?;
-        find_similar_key(&key_with_dir, version)
-    };
     if is_variable(key) {
         return None;
     }
-    if let Some((_, meant)) = MEANT.iter().find(|(invented, _)| *invented == key) {
+
+    let with_dir = key_with_dir(key);
+    let is_this_key = |invented: &str| invented == key || Some(invented) == with_dir.as_deref();
+    if let Some((_, meant)) = MEANT.iter().find(|(invented, _)| is_this_key(invented)) {
         return find_similar_key(meant, version);
     }
 
     stems::find_same_words(key, version)
         .or_else(|| find_similar_key(key, version))
-        .or_else(with_dir)
+        .or_else(|| find_similar_key(with_dir.as_ref()?, version))
         .or_else(|| stems::find_same_end(key, version))
+}
+
+/// `state.backend.dir` for `state.backend.path`. `None` unless the last word means a directory.
+fn key_with_dir(key: &str) -> Option<String> {
+    let (start, last_word) = key.rsplit_once(['.', '-'])?;
+    let mut words = WORDS_FOR_DIR.iter();
+    let means_dir = words.any(|word| word.eq_ignore_ascii_case(last_word));
+    means_dir.then(|| format!("{start}.dir"))
 }
 
 /// True for `env.PYTHON_LOG_LEVEL`, which should set a variable. Flink has only a few options below

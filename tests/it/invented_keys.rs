@@ -1,0 +1,47 @@
+//! Invented keys for which the option with the most similar name would do harm (KY001).
+
+use crate::given_files::{repository, validate};
+use crate::setup_faults::assert_finding;
+
+#[test]
+fn the_help_names_the_option_that_people_mean() {
+    for (line, meant) in [
+        ("execution.mode: batch", "`execution.runtime-mode`"),
+        ("execution.parallelism: 4", "`parallelism.default`"),
+        ("high-availability.zookeeper.path: /a", ".path.root`"),
+        ("pipeline.parallelism: 4", "`parallelism.default`"),
+        ("restart-strategy.attempts: 3", ".fixed-delay.attempts`"),
+        ("restart-strategy.delay: 3 s", ".fixed-delay.delay`"),
+        (
+            "restart-strategy.failure-rate.interval: 5 min",
+            ".failure-rate-interval`",
+        ),
+        ("restart-strategy.fixed-delay: 3", ".fixed-delay.attempts`"),
+        ("restart-strategy.retries: 3", ".fixed-delay.attempts`"),
+        ("state.backend.fs.dir: /a", "`execution.checkpointing.dir`"),
+        ("state.backend.path: /a", "`execution.checkpointing.dir`"),
+        ("state.backend.rocksdb.dir: /a", ".localdir`"),
+    ] {
+        assert_finding("KY001", &[("flink-conf.yaml", line)], meant);
+    }
+}
+
+#[test]
+fn no_option_is_offered_for_a_value_that_it_cannot_have() {
+    for line in [
+        "high-availability.enabled: true",
+        "jobmanager.scheduler.mode: reactive",
+        "restart-strategy.interval: 3 s",
+        "state.backend.rocksdb: true",
+        "state.backend.ttl: 1 h",
+        "state.checkpoint.storage: s3://a/b",
+    ] {
+        let directory = repository(&[("flink-conf.yaml", line)]);
+        let report = validate(directory.path(), &["--select", "KY001", "."]).json();
+
+        let finding = &report["diagnostics"][0];
+        let help = finding["help"].as_str().expect("a help");
+        assert!(help.contains("with another value"), "{line}: {help}");
+        assert!(finding["fix"].is_null(), "{line}: {finding}");
+    }
+}
