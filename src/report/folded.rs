@@ -1,6 +1,6 @@
 //! Findings of severity `info` in the text output: one line for each rule, after the other
-//! findings. Those that can cost the most come first, with what to do about them. Each message about
-//! something that fctl has not checked gets a line of its own.
+//! findings. Those that can cost the most come first, with what to do about them. Each message
+//! about something that fctl has not checked gets a line of its own.
 
 use super::wrap::wrapped;
 use super::{Diagnostic, File, FileId, Report, Severity, Style, mask_and_escape};
@@ -28,7 +28,7 @@ pub struct Notes(Vec<Note>);
 struct NoteKey {
     cost_rank: usize,
     rule: &'static str,
-    /// The message, if it says what fctl has not checked. The summary of the rule would name a fault.
+    /// The message, if it says what fctl has not checked. The rule's summary names a fault.
     gap: Option<String>,
 }
 

@@ -19,8 +19,8 @@ Each `SET 'key' = 'value';` in a `.sql` file, and each call such as `config.set_
 - The value does not fit the type of the option, names no restart strategy, or names a state backend that Flink 2 has removed.
 
 The rule checks keys that begin with `execution.`, `parallelism.`, `pipeline.`, `python.`, `restart-strategy`, `sql-client.`, `state.`
-or `table.`. It does not report an ignored key if the file also sets the right one. It does not read Java,
-keys without quotes or with digits or capitals, lists, maps, and values with a placeholder. It checks the first 200 options of a file.
+or `table.`. It does not report an ignored key if the file also sets the right one. It does not read Java, keys without quotes or
+with digits or capitals, lists, maps, and values with a placeholder. It checks the first 200 options of a file.
 
 A mistake must hold in each Flink version that the project names, as for MA032.
 

@@ -26,8 +26,8 @@ The same tables as MA033, in `.sql` files and in jobs for PyFlink. A primary key
 The rule does not report other unknown keys, because vendors and new releases add options. It reports nothing as missing if a
 placeholder can bring it, or if the file has `LIKE`, `ALTER TABLE` or a hint. The same holds if a line elsewhere in the Git repository
 has one of these with the name of a table of the file. It does not check whether the release of your connector already has an
-option, nor options among which a template chooses with `{% if %}`.
-It reports the first 50 different mistakes of a file, each at up to 50 places.
+option, nor options among which a template chooses with `{% if %}`. It reports the first 50 different mistakes of a file, each
+at up to 50 places.
 
 ## Why it matters
 Flink accepts most of these tables in `CREATE TABLE`. It only fails at the first statement that uses them, for example with

@@ -13,8 +13,8 @@ use super::leader_options::{ADDRESS, turns_on_ha};
 use super::process::ImageMaker;
 use super::workload::image_maker;
 
-/// The faults of the TaskManagers in a file with at most one JobManager. The caller checks whether the file
-/// is merged with others.
+/// The faults of the TaskManagers in a file with at most one JobManager. The caller checks
+/// whether the file is merged with others.
 pub(super) fn unreached_job_manager(
     all: &[ConfiguredContainer<'_>],
     containers: &FlinkContainers,
