@@ -45,7 +45,12 @@ impl JobLanguage {
     pub fn find_faults(self, text: &str, versions: &[Version]) -> Vec<ContainerFault> {
         let parts = self.sql_parts(text);
         let statements = flink_statements(&parts);
-        let options = self.options(text, &parts);
+        let mut options = self.options_in_code(text);
+        options.extend(
+            set_statements(&parts)
+                .iter()
+                .map(|statement| statement.option),
+        );
 
         let of_python = match self {
             Self::Python => pyflink::find_faults(text, versions),
@@ -54,6 +59,7 @@ impl JobLanguage {
 
         let mut of_syntax = syntax_faults(&statements, versions);
         of_syntax.extend(unread_table(text, &parts).map(|place| (place, SqlFault::UnreadTable)));
+        // A file with only `SET` has no other place for the info about an unknown version.
         if self == Self::Sql && versions.is_empty() && statements.is_empty() {
             let first = options.first();
             of_syntax.extend(first.map(|option| (option.place, SqlFault::UnknownVersion)));
@@ -82,7 +88,7 @@ impl JobLanguage {
         if matches!(query_text, QueryText::Aliases) {
             let of_sql = set_statements(&parts).into_iter();
             harmless.extend(of_sql.flat_map(|statement| statement.harmless_places));
-            harmless.extend(self.options(text, &[]).iter().map(|option| option.place));
+            harmless.extend(self.options_in_code(text).iter().map(|option| option.place));
         }
         harmless.sort_unstable();
 
@@ -105,18 +111,12 @@ impl JobLanguage {
             .collect()
     }
 
-    /// The options that the job sets in its code, and in the `parts` with SQL.
-    fn options<'a>(self, text: &'a str, parts: &[Vec<SqlToken<'a>>]) -> Vec<JobOption<'a>> {
-        let mut all = match self {
+    /// The options that the job sets outside of SQL.
+    fn options_in_code(self, text: &str) -> Vec<JobOption<'_>> {
+        match self {
             Self::Python => pyflink::set_options(text),
             Self::Sql => Vec::new(),
-        };
-        all.extend(
-            set_statements(parts)
-                .iter()
-                .map(|statement| statement.option),
-        );
-        all
+        }
     }
 
     fn sql_parts(self, text: &str) -> Vec<Vec<SqlToken<'_>>> {

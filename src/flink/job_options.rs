@@ -34,7 +34,8 @@ const OLD_CLIENT_KEYS: [&str; 9] = [
     "type",
 ];
 
-/// Further options of a file are not checked. The search for a similar key is slow.
+/// Further options of a file are not checked, and an info says so. The search for a similar key
+/// is slow.
 const MOST_OPTIONS: usize = 200;
 
 /// No key of Flink is longer, in bytes.
@@ -72,6 +73,15 @@ pub(super) fn option_faults(
         return Vec::new();
     };
 
+    let fault_at = |option: &JobOption<'_>, mistake| {
+        let fault = JobOptionFault {
+            key: option.key.to_owned(),
+            version: newest.to_string(),
+            mistake,
+        };
+        (option.place, fault)
+    };
+
     let faults = all.iter().take(MOST_OPTIONS).filter_map(|option| {
         let mistake = key_mistake(option, versions).or_else(|| value_mistake(option, versions))?;
         if is_replaced(option, all, newest) {
@@ -86,14 +96,12 @@ pub(super) fn option_faults(
             return None;
         }
 
-        let fault = JobOptionFault {
-            key: option.key.to_owned(),
-            version: newest.to_string(),
-            mistake,
-        };
-        Some((option.place, fault))
+        Some(fault_at(option, mistake))
     });
-    faults.collect()
+
+    let first_unchecked = all.get(MOST_OPTIONS);
+    let gap = first_unchecked.map(|option| fault_at(option, OptionMistake::TooMany));
+    faults.chain(gap).collect()
 }
 
 /// True for an old key if the job also sets the current one, which Flink reads first.

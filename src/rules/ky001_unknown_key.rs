@@ -7,6 +7,7 @@ use super::{Check, Findings, Rule, Subject};
 use crate::config::{Entry, value};
 use crate::flink::catalogue::{self, KeyMeaning, SimilarKey, Type};
 use crate::flink::ha::HaMode;
+use crate::flink::restart::StrategyName;
 use crate::flink::{Version, autoscaler, options};
 use crate::report::Severity;
 use crate::words::counted;
@@ -150,6 +151,19 @@ fn fitting_key(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey) -> Opt
     // This option is for the client of Kafka.
     if entry.key == "security.protocol" {
         return None;
+    }
+    if let Some(name) = similar.key.strip_prefix("restart-strategy.fixed-delay.")
+        && !entry.key.contains("fixed")
+        && let Some(strategy) = subject.settings.restart.name(subject.version())
+        && strategy != StrategyName::FixedDelay
+    {
+        // Flink reads only the options of the configured strategy.
+        let own_key = format!("restart-strategy.{}.{name}", strategy.key());
+        let key = catalogue::find_option(&own_key, subject.version())?.key;
+        return Some(SimilarKey {
+            key,
+            similar_to: key,
+        });
     }
     // The other option replaces the patterns that Flink itself needs.
     if similar.key == "classloader.parent-first-patterns.default" {

@@ -20,7 +20,8 @@ Each `SET 'key' = 'value';` in a `.sql` file, and each call such as `config.set_
 
 The rule checks keys that begin with `execution.`, `parallelism.`, `pipeline.`, `python.`, `restart-strategy`, `sql-client.`, `state.`
 or `table.`. It does not report an ignored key if the file also sets the right one. It does not read Java, keys without quotes or
-with digits or capitals, lists, maps, and values with a placeholder. It checks the first 200 options of a file.
+with digits or capitals, lists, maps, and values with a placeholder. It checks the first 200 options of a file, and an info
+names the next one.
 
 A mistake must hold in each Flink version that the project names, as for MA032.
 
@@ -49,18 +50,23 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
 
+        let is_gap = option.mistake == OptionMistake::TooMany;
         // Jobs mostly work without an option that their version does not have.
-        let severity = if matches!(option.mistake, OptionMistake::Absent { .. }) {
+        let severity = if is_gap || matches!(option.mistake, OptionMistake::Absent { .. }) {
             Severity::Info
         } else {
             Severity::Warning
         };
         let version = Version::of_release(&option.version).unwrap_or_else(|| subject.version());
         let (message, help) = message_and_help(option, version);
-        findings
+
+        let finding = findings
             .at(severity, fault.place, message)
             .also(fault.other_places.iter().copied(), "the same here")
             .help(help);
+        if is_gap {
+            finding.names_gap();
+        }
     }
 }
 
@@ -95,6 +101,10 @@ fn message_and_help(fault: &JobOptionFault, version: Version) -> (String, String
         OptionMistake::UnknownStrategy { strategy } => (
             refused,
             rs008_unknown_strategy::help_text(strategy, version),
+        ),
+        OptionMistake::TooMany => (
+            "the options from here on were not checked: the file has too many".to_owned(),
+            "split the file".to_owned(),
         ),
         OptionMistake::RemovedValue { replacement } => (
             format!(

@@ -106,6 +106,7 @@ fn the_password_of_a_public_catalog_is_reported() {
     for options in [
         "'type' = 'jdbc', 'base-url' = 'jdbc:postgresql://db.wren.io', 'password'",
         "'type' = 'paimon', 'uri' = 'jdbc:postgresql://db.wren.io/a', 'jdbc.password'",
+        "'type' = 'paimon', 'uri' = 'jdbc:postgresql://a:b@db.wren.io', 'jdbc.password'",
     ] {
         let sql = format!("CREATE CATALOG c WITH ({options} = 'Zq8h7Kq2Xk4')");
         let found = findings(&[("a.sql", &sql), CONFIG]);

@@ -45,3 +45,14 @@ fn no_option_is_offered_for_a_value_that_it_cannot_have() {
         assert!(finding["fix"].is_null(), "{line}: {finding}");
     }
 }
+
+#[test]
+fn the_help_names_an_option_of_the_configured_strategy() {
+    for (line, help) in [
+        ("delay: 3 s", "`restart-strategy.failure-rate.delay`"),
+        ("attempts: 3", "delete this line"),
+    ] {
+        let text = format!("restart-strategy.type: failure-rate\nrestart-strategy.{line}\n");
+        assert_finding("KY001", &[("flink-conf.yaml", &text)], help);
+    }
+}

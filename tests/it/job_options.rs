@@ -220,3 +220,15 @@ fn a_comment_ignores_one_option() {
         "{found}"
     );
 }
+
+#[test]
+fn options_beyond_the_limit_do_not_count_as_checked() {
+    let line = "SET 'pipeline.name' = 'a';\n";
+    assert!(report("a.sql", &line.repeat(200), &[]).contains("no findings"));
+
+    let output = report("a.sql", &line.repeat(201), &[]);
+    assert!(
+        output.contains("not checked: the file has too many (line 201)"),
+        "{output}"
+    );
+}

@@ -250,7 +250,7 @@ fn read_configs(
 
     // Other commands than `validate` need options, and neither a job nor a Dockerfile has any.
     if options.uses_readers && args.read_as.is_none() {
-        job_file::check_sql_has_table(&text)?;
+        job_file::check_sql_is_for_flink(&text)?;
     }
     if let Some(language) = JobLanguage::of_job(&text.name, text.bytes)
         && (text.file.by_walk || options.uses_readers)

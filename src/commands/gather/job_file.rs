@@ -37,7 +37,7 @@ pub(crate) fn is_searched_job(file: &ConfigFile) -> bool {
 }
 
 /// Fails if a file has SQL, but nothing that fctl can check.
-pub(super) fn check_sql_has_table(text: &FileText<'_>) -> Result<(), Error> {
+pub(super) fn check_sql_is_for_flink(text: &FileText<'_>) -> Result<(), Error> {
     if JobLanguage::of_name(&text.name) != Some(JobLanguage::Sql)
         || JobLanguage::of_job(&text.name, text.bytes).is_some()
     {

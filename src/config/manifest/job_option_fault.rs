@@ -27,4 +27,6 @@ pub enum OptionMistake {
     UnknownStrategy { strategy: String },
     /// Only Flink 1 has the value.
     RemovedValue { replacement: &'static str },
+    /// This option and the later ones were not checked.
+    TooMany,
 }

@@ -15,7 +15,7 @@ pub(super) fn unknown_metadata(
         return Vec::new();
     }
 
-    let faults = entries(columns).into_iter().filter_map(|entry| {
+    let faults = split_columns(columns).into_iter().filter_map(|entry| {
         let (key, place) = metadata_key(entry)?;
         let is_right = KAFKA_METADATA.contains(&key) || key.starts_with("value.");
         (is_literal(key) && !is_right).then_some((place, TableFault::UnknownMetadata))
@@ -24,12 +24,12 @@ pub(super) fn unknown_metadata(
 }
 
 /// The tokens of each column. A type such as `MAP<STRING, BYTES>` has a comma of its own.
-fn entries<'t, 'a>(columns: &'t [SqlToken<'a>]) -> Vec<&'t [SqlToken<'a>]> {
+fn split_columns<'t, 'a>(columns: &'t [SqlToken<'a>]) -> Vec<&'t [SqlToken<'a>]> {
     let mut all = Vec::new();
     let (mut start, mut open_types) = (None, 0_usize);
 
     for (index, (token, depth)) in columns.iter().zip(depths(columns)).enumerate() {
-        // A computed column can have these signs, too.
+        // In a computed column, `<` and `>` are comparisons.
         let opens_type =
             token.is("<") && columns[index.saturating_sub(1)].is("array map multiset row");
         open_types =

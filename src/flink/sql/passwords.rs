@@ -73,11 +73,11 @@ fn is_real_password(text: &str) -> bool {
 
 /// True for `jdbc:mysql://db.shop.net:3306/orders`, and for a public IP address.
 fn has_public_host(address: &str) -> bool {
-    let hosts = address.rsplit("//").next().unwrap_or(address);
-    let host = hosts
-        .split([':', '/', ',', ';', '?'])
-        .next()
-        .unwrap_or(hosts);
+    let rest = address.rsplit("//").next().unwrap_or(address);
+    let authority = rest.split(['/', ';', '?']).next().unwrap_or(rest);
+    let hosts = authority.rsplit('@').next().unwrap_or(authority);
+    let host = hosts.split([':', ',']).next().unwrap_or(hosts);
+
     if let Ok(ip) = host.parse::<Ipv4Addr>() {
         // 100.64.0.0/10 is shared by the networks of providers and by VPNs.
         let is_shared = matches!(ip.octets(), [100, 64..=127, ..]);

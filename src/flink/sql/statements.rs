@@ -11,7 +11,7 @@ const STREAM_CONNECTORS: &str = "'datagen' 'faker' 'kafka' 'kinesis' 'pulsar' 'u
 const OTHER_CONNECTORS: &str = "'blackhole' 'clickhouse' 'doris' 'elasticsearch-6' 'elasticsearch-7' 'filesystem' \
     'hbase-1.4' 'hbase-2.2' 'hudi' 'iceberg' 'jdbc' 'mongodb' 'opensearch' 'paimon' 'print' 'starrocks'";
 
-/// Other engines have `CREATE CATALOG`, too, but no option `'type'` with these values.
+/// The common values of `'type'` in a catalog of Flink.
 const CATALOG_TYPES: &str = "'fluss' 'hive' 'iceberg' 'jdbc' 'paimon'";
 
 /// How much of a query stays unmasked.
