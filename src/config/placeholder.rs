@@ -27,6 +27,13 @@ pub fn has_placeholder(value: &str) -> bool {
     has_variable || has_expression || has_windows_variable(value) || is_in_percent_signs(value)
 }
 
+/// True for a word in a job that its code or a script can replace: `{format}`, `${FORMAT}`, `%s` or
+/// `__FORMAT__`. Code has too many ways to do that, so each unusual sign counts.
+pub fn may_be_filled_in(word: &str) -> bool {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || ".-_ ".contains(c);
+    !word.chars().all(is_plain) || word.contains("__")
+}
+
 /// True for `<configured_by_entrypoint>`. Unlike `<your_host>`, it does not wait for the user.
 fn names_its_source(value: &str) -> bool {
     let inner = value.strip_prefix('<');

@@ -6,6 +6,7 @@ use super::removed_values::find_removed;
 use super::restart::StrategyName;
 use super::{Version, convert};
 use crate::config::manifest::{JobOptionFault, OptionMistake};
+use crate::config::placeholder::may_be_filled_in;
 use crate::config::{Raw, Reader, Span};
 use strsim::osa_distance;
 
@@ -222,8 +223,7 @@ fn refused_value(option: &JobOption<'_>, version: Version) -> Option<OptionMista
 /// False for `{interval}`, `${INTERVAL}` and `%s`. Scripts also replace words such as `INTERVAL`
 /// and `my_interval`, so these only count if they are nearly a value of the option.
 fn is_literal(value: &str, spec: &Spec) -> bool {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || ".,-_ ".contains(c);
-    if value.is_empty() || !value.chars().all(is_plain) || value.contains("__") {
+    if value.is_empty() || value.split(',').any(may_be_filled_in) {
         return false;
     }
 

@@ -92,8 +92,7 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 "this container mounts {source} as its configuration, but the file does not exist"
             );
             findings
-                .at(Severity::Warning, fault.place, message)
-                .also(fault.other_places.iter().copied(), "the same here")
+                .fault(Severity::Warning, fault, message)
                 .help("correct the path, which begins in the directory of the compose file");
         }
         if let FaultKind::OneSidedOption { option, service } = &fault.kind {
@@ -107,25 +106,18 @@ fn check_containers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         if fault.kind == FaultKind::HiddenDefaults {
             let message = "the Dockerfile creates flink-conf.yaml, so Flink ignores the image's config.yaml with its memory sizes: this process does not start";
             findings
-                .at(Severity::Warning, fault.place, message)
-                .also(fault.other_places.iter().copied(), "the same here")
+                .fault(Severity::Warning, fault, message)
                 .help("set the Dockerfile's options in `FLINK_PROPERTIES`, and remove each command that writes into flink-conf.yaml");
         }
         if fault.kind == FaultKind::OldFileInCommand {
             let message = "this command writes options into flink-conf.yaml: Flink 2 reads only config.yaml, so they have no effect";
             findings
-                .at(Severity::Warning, fault.place, message)
-                .also(fault.other_places.iter().copied(), "the same here")
+                .fault(Severity::Warning, fault, message)
                 .help("give each option to Flink's script as `-Dkey=value` instead");
         }
         if matches!(fault.kind, FaultKind::OldFileInImage { .. }) {
             findings
-                .at(
-                    Severity::Warning,
-                    fault.place,
-                    "the Dockerfile of this image writes options into flink-conf.yaml: Flink 2 reads only config.yaml, so they have no effect",
-                )
-                .also(fault.other_places.iter().copied(), "the same here")
+                .fault(Severity::Warning, fault, "the Dockerfile of this image writes options into flink-conf.yaml: Flink 2 reads only config.yaml, so they have no effect")
                 .help("set these options in `FLINK_PROPERTIES`, and remove them from the Dockerfile");
         }
     }

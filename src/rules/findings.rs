@@ -3,6 +3,7 @@
 use super::keys::{STOP_JOBS_FIRST, locates_ha_data};
 use super::subject::Subject;
 use crate::advice::Advice;
+use crate::config::manifest::ContainerFault;
 use crate::config::{Entry, Origin, Span};
 use crate::flink::target::Completeness;
 use crate::report::{Diagnostic, FileId, FindingLocation, Fix, Label, Severity};
@@ -44,6 +45,18 @@ impl<'a> Findings<'a> {
         message: impl Into<String>,
     ) -> Finding<'_> {
         self.add(severity, Some(span), message.into())
+    }
+
+    /// A finding at all places of a fault.
+    pub fn fault(
+        &mut self,
+        severity: Severity,
+        fault: &ContainerFault,
+        message: impl Into<String>,
+    ) -> Finding<'_> {
+        let finding = self.at(severity, fault.place, message);
+        finding.diagnostic.names_gap = fault.kind.is_gap();
+        finding.also(fault.other_places.iter().copied(), "the same here")
     }
 
     /// A finding at the value of an entry. An entry from `-D` has no place in the file.
@@ -221,12 +234,6 @@ impl Finding<'_> {
         if let Some((file, _)) = self.diagnostic.site.in_file() {
             return self.elsewhere(file, span, note);
         }
-        self
-    }
-
-    /// Marks a finding that only says what fctl has not checked.
-    pub fn names_gap(self) -> Self {
-        self.diagnostic.names_gap = true;
         self
     }
 

@@ -86,7 +86,11 @@ pub(super) fn report_similar_keys(
     let mut entries = same.iter();
     let needs_other_value =
         entries.any(|(entry, similar)| has_unfit_value(subject, entry, similar.key));
+    let may_mean_other = same
+        .iter()
+        .any(|(entry, similar)| ends_with_other_subject(subject, &entry.key, *similar));
     if !needs_other_value
+        && !may_mean_other
         && !is_size_with_limits(&entry.key, similar.key)
         && !is_replaced_cache(subject, similar.key)
     {
@@ -202,6 +206,11 @@ fn advice(subject: &Subject<'_>, entry: &Entry, similar: SimilarKey, is_set: boo
             "delete this line, or write `{key}` with another value: `fctl explain {key}` shows its type"
         );
     }
+    if ends_with_other_subject(subject, &entry.key, similar) {
+        return format!(
+            "delete this line, or write `{key}` if the value is meant for that option itself"
+        );
+    }
     // Only the end of the names is similar, as for `source.idle.timeout`.
     let is_doubtful =
         !begins_like(&entry.key, similar_to) || has_other_subject(&entry.key, similar_to);
@@ -296,6 +305,30 @@ fn has_other_subject(key: &str, option: &str) -> bool {
         ] => option == format!("{}.{last}", group.join(".")),
         _ => false,
     }
+}
+
+/// True for `rest.port.range` and `parallelism.default.max`: the value belongs to the additional
+/// word, not to the option before it. False if that word only names the type, as `enabled` does.
+fn ends_with_other_subject(subject: &Subject<'_>, key: &str, similar: SimilarKey) -> bool {
+    let end = key.strip_prefix(similar.similar_to);
+    let Some(word) = end.and_then(|end| end.strip_prefix(['.', '-', '_'])) else {
+        return false;
+    };
+    let Some(spec) = find_option(similar.key, subject.version()) else {
+        return false;
+    };
+
+    let words_for_type: &[&str] = match spec.kind {
+        Type::Boolean => &["enable", "enabled"],
+        Type::Duration => &["duration", "interval", "millis", "ms", "time", "timeout"],
+        Type::Integer | Type::Long => &["count", "millis", "ms", "num", "number"],
+        Type::MemorySize => &["size"],
+        Type::Enum => &["mode", "policy", "strategy", "type"],
+        Type::String if spec.key.to_lowercase().ends_with("dir") => &["path", "uri", "url"],
+        Type::String => &["class", "mode", "name", "path", "type"],
+        Type::Double | Type::Float | Type::Map => &[],
+    };
+    !words_for_type.contains(&word) && !["default", "value"].contains(&word)
 }
 
 /// True for `jobmanager.memory.jvm-overhead.size`, which exists only as `.min` and `.max`. Flink may not

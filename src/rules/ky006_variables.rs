@@ -36,9 +36,8 @@ pub(super) fn report_secret_variables(subject: &Subject<'_>, findings: &mut Find
         let name = &secret.name;
         let message = format!("the value of `{name}`{place_text} is a secret in clear text");
         findings
-            .at(Severity::Warning, fault.place, message)
+            .fault(Severity::Warning, fault, message)
             .key(name)
-            .also(fault.other_places.iter().copied(), "the same here")
             .help(format!(
                 "{advice}; replace the secret if others could read it"
             ));

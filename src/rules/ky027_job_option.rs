@@ -50,23 +50,17 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
 
-        let is_gap = option.mistake == OptionMistake::TooMany;
         // Jobs mostly work without an option that their version does not have.
-        let severity = if is_gap || matches!(option.mistake, OptionMistake::Absent { .. }) {
-            Severity::Info
-        } else {
-            Severity::Warning
-        };
+        let severity =
+            if fault.kind.is_gap() || matches!(option.mistake, OptionMistake::Absent { .. }) {
+                Severity::Info
+            } else {
+                Severity::Warning
+            };
         let version = Version::of_release(&option.version).unwrap_or_else(|| subject.version());
         let (message, help) = message_and_help(option, version);
 
-        let finding = findings
-            .at(severity, fault.place, message)
-            .also(fault.other_places.iter().copied(), "the same here")
-            .help(help);
-        if is_gap {
-            finding.names_gap();
-        }
+        findings.fault(severity, fault, message).help(help);
     }
 }
 

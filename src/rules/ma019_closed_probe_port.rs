@@ -119,14 +119,13 @@ fn report_unknown_paths(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         if let WorkloadFault::UnknownProbePath { probe } = kind {
             let (severity, effect) = consequence(probe);
             findings
-                .at(
+                .fault(
                     severity,
-                    fault.place,
+                    fault,
                     format!(
                         "the {probe} asks for a path that a JobManager does not have: {effect}"
                     ),
                 )
-                .also(fault.other_places.iter().copied(), "the same here")
                 .help("in each probe, ask for `/config` at the port of the REST API");
         }
     }

@@ -118,8 +118,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             .iter()
             .flat_map(|other| other.other_places.iter().copied().chain([other.place]));
         findings
-            .at(severity_of(refusal), fault.place, message)
-            .also(fault.other_places.iter().copied(), "the same here")
+            .fault(severity_of(refusal), fault, message)
             .also(merged_places, "this service is missing, too")
             .help(help);
     }

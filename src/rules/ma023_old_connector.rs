@@ -87,10 +87,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             help += "; keep PyFlink at the version of the image";
         }
 
-        findings
-            .at(Severity::Warning, fault.place, message)
-            .also(fault.other_places.iter().copied(), "the same here")
-            .help(help);
+        findings.fault(Severity::Warning, fault, message).help(help);
     }
 }
 

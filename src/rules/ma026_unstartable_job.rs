@@ -98,10 +98,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         let Some((message, help)) = message_and_help(&fault.kind) else {
             continue;
         };
-        findings
-            .at(Severity::Warning, fault.place, message)
-            .also(fault.other_places.iter().copied(), "the same here")
-            .help(help);
+        findings.fault(Severity::Warning, fault, message).help(help);
     }
 }
 

@@ -62,10 +62,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             ),
             _ => continue,
         };
-        findings
-            .at(Severity::Warning, fault.place, message)
-            .also(fault.other_places.iter().copied(), "the same here")
-            .help(help);
+        findings.fault(Severity::Warning, fault, message).help(help);
     }
 }
 

@@ -76,22 +76,15 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         if let FaultKind::Python(python) = &fault.kind {
             let (message, help) = texts(python);
-            let is_gap = matches!(python, PythonFault::UnknownVersion | PythonFault::TooLong);
             let is_repeated = needed_versions(python)
                 .is_some_and(|versions| !reported_versions.insert(versions) && !*has_comment);
-            let severity = if is_gap || is_repeated {
+            let severity = if fault.kind.is_gap() || is_repeated {
                 Severity::Info
             } else {
                 Severity::Warning
             };
 
-            let finding = findings
-                .at(severity, fault.place, message)
-                .also(fault.other_places.iter().copied(), "the same here")
-                .help(help);
-            if is_gap {
-                finding.names_gap();
-            }
+            findings.fault(severity, fault, message).help(help);
         }
     }
 }

@@ -51,20 +51,13 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
 
-        let is_gap = matches!(mistake, SqlFault::UnknownVersion | SqlFault::UnreadTable);
-        let severity = if is_gap {
+        let severity = if fault.kind.is_gap() {
             Severity::Info
         } else {
             Severity::Warning
         };
         let (message, help) = message_and_help(mistake);
-        let finding = findings
-            .at(severity, fault.place, message)
-            .also(fault.other_places.iter().copied(), "the same here")
-            .help(help);
-        if is_gap {
-            finding.names_gap();
-        }
+        findings.fault(severity, fault, message).help(help);
     }
 }
 

@@ -46,10 +46,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         if let FaultKind::FailingNeighbour(cause) = fault.kind {
             let (message, help) = message_and_help(cause);
-            findings
-                .at(Severity::Warning, fault.place, message)
-                .also(fault.other_places.iter().copied(), "the same here")
-                .help(help);
+            findings.fault(Severity::Warning, fault, message).help(help);
         }
     }
 }

@@ -82,8 +82,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         };
 
         findings
-            .at(Severity::Warning, fault.place, message_text(mistake))
-            .also(fault.other_places.iter().copied(), "the same here")
+            .fault(Severity::Warning, fault, message_text(mistake))
             .help(help);
     }
 }

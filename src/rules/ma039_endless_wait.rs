@@ -85,10 +85,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             }
         };
 
-        findings
-            .at(severity, fault.place, message)
-            .also(fault.other_places.iter().copied(), "the same here")
-            .help(help);
+        findings.fault(severity, fault, message).help(help);
     }
 }
 

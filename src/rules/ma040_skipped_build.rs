@@ -46,8 +46,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             "`docker compose up` pulls `{image}` and skips `build`: the container lacks what the Dockerfile adds"
         );
         findings
-            .at(Severity::Warning, fault.place, message)
-            .also(fault.other_places.iter().copied(), "the same here")
+            .fault(Severity::Warning, fault, message)
             .help("set `image` to a name of your own, such as `my-flink`, in each service that needs the Dockerfile");
     }
 }

@@ -43,10 +43,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         };
 
         let (message, help) = message_and_help(mistake);
-        findings
-            .at(Severity::Warning, fault.place, message)
-            .also(fault.other_places.iter().copied(), "the same here")
-            .help(help);
+        findings.fault(Severity::Warning, fault, message).help(help);
     }
 }
 

@@ -177,8 +177,7 @@ fn report_task_managers(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         if let FaultKind::PluginOnlyInJobManager { scheme } = &fault.kind {
             findings
-                .at(Severity::Warning, fault.place, one_sided_text(scheme))
-                .also(fault.other_places.iter().copied(), "the same here")
+                .fault(Severity::Warning, fault, one_sided_text(scheme))
                 .help(SAME_PLUGIN_HELP);
         }
     }

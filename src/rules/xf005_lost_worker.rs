@@ -48,8 +48,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     for fault in &subject.target.started.faults {
         if let FaultKind::OtherElection { options } = fault.kind {
             findings
-                .at(Severity::Error, fault.place, "this TaskManager does not look for the leader where the JobManager registers in ZooKeeper: it adds no slots")
-                .also(fault.other_places.iter().copied(), "the same here")
+                .fault(Severity::Error, fault, "this TaskManager does not look for the leader where the JobManager registers in ZooKeeper: it adds no slots")
                 .help(format!("give it the same {options} as the JobManager"));
         }
     }

@@ -365,12 +365,11 @@ fn check_clients(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         {
             let (problem, help) = target_texts(mistake);
             findings
-                .at(
+                .fault(
                     Severity::Warning,
-                    fault.place,
+                    fault,
                     format!("{problem}: it submits no job"),
                 )
-                .also(fault.other_places.iter().copied(), "the same here")
                 .help(help);
         }
 
@@ -406,9 +405,8 @@ fn check_clients(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             "this client has no address of the JobManager and calls its own container: it submits no job"
         };
         findings
-            .at(Severity::Warning, fault.place, message)
+            .fault(Severity::Warning, fault, message)
             .key("rest.address")
-            .also(fault.other_places.iter().copied(), "the same here")
             .help(help);
     }
 }

@@ -56,3 +56,25 @@ fn the_help_names_an_option_of_the_configured_strategy() {
         assert_finding("KY001", &[("flink-conf.yaml", &text)], help);
     }
 }
+
+#[test]
+fn a_further_word_is_only_removed_if_it_names_the_type() {
+    for (line, has_fix) in [
+        ("execution.checkpointing.interval.seconds: 60", false),
+        ("high-availability.address: zk1", false),
+        ("jobmanager.rpc.address.timeout: 10 s", false),
+        ("parallelism.default.max: 128", false),
+        ("state.checkpoints.dir.size: 1g", false),
+        ("execution.checkpointing.interval.ms: 1000", true),
+        ("state.backend.incremental.enabled: true", true),
+        ("state.checkpoints.dir.path: s3://a/b", true),
+    ] {
+        let directory = repository(&[("flink-conf.yaml", line)]);
+        let report = validate(directory.path(), &["--select", "KY001", "."]).json();
+
+        let finding = &report["diagnostics"][0];
+        let help = finding["help"].as_str().expect("a help");
+        assert_eq!(finding["fix"].is_object(), has_fix, "{line}: {finding}");
+        assert_eq!(help.starts_with("correct"), has_fix, "{line}: {help}");
+    }
+}

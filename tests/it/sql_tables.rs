@@ -135,6 +135,7 @@ fn another_file_can_complete_a_table() {
         ("ALTER TABLE shop.clicks SET ('format' = 'json')", ""),
         ("SELECT a FROM clicks /*+ OPTIONS('format' = 'json') */", ""),
         ("ALTER TABLE old_clicks ADD b INT", "lacks the option"),
+        ("-- Read the clicks like any topic.", "lacks the option"),
     ] {
         let files = [("a.sql", &*base), ("jobs/b.sql", statement), CONFIG];
         assert_finding("MA044", &files, expected);

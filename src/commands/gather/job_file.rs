@@ -104,15 +104,26 @@ const fn lacks_part_of_table(fault: &ContainerFault) -> bool {
 
 /// True if a line of the repository can add options or a primary key to one of the tables.
 fn completes_table(file: &ConfigFile, names: &HashSet<&str>) -> bool {
+    let names_table = |text: &str| {
+        let mut words = text.split(|c: char| !c.is_alphanumeric() && c != '_');
+        words.any(|word| names.contains(word))
+    };
+
     has_line(file, |line| {
-        let is_of_name = |c: char| c.is_alphanumeric() || c == '_';
-        if !line
-            .split(|c| !is_of_name(c))
-            .any(|word| names.contains(word))
-        {
+        if !names_table(line) {
             return false;
         }
-        contains_any(&line.to_lowercase(), &["/*+", "alter table ", "like "])
+
+        // "Like" is also a word of prose, so the name must follow it.
+        let lower = line.to_ascii_lowercase();
+        let mut copied = lower.match_indices("like ");
+        contains_any(&lower, &["/*+", "alter table "])
+            || copied.any(|(at, _)| {
+                line[at..]
+                    .split_whitespace()
+                    .nth(1)
+                    .is_some_and(names_table)
+            })
     })
 }
 

@@ -4,7 +4,7 @@ use super::call_fault::{S3Fault, ServiceFault, TargetMistake};
 use super::compose_fault::{Refusal, SplitMistake};
 use super::image_fault::{ImageFault, NeighbourFault, StepFault};
 use super::job_fault::{EarlyTimeout, JobCheck, JobFault, JobNeed, Library};
-use super::job_option_fault::JobOptionFault;
+use super::job_option_fault::{JobOptionFault, OptionMistake};
 use super::probe::ClosedPort;
 use super::python_fault::PythonFault;
 use super::secret_variable::SecretVariable;
@@ -574,6 +574,18 @@ pub enum FaultKind {
 }
 
 impl FaultKind {
+    /// True if this only says what fctl has not checked.
+    pub fn is_gap(&self) -> bool {
+        match self {
+            Self::JobOption(option) => option.mistake == OptionMistake::TooMany,
+            Self::Python(fault) => {
+                matches!(fault, PythonFault::UnknownVersion | PythonFault::TooLong)
+            }
+            Self::Sql(fault) => matches!(fault, SqlFault::UnknownVersion | SqlFault::UnreadTable),
+            _ => false,
+        }
+    }
+
     /// True if the program that reads the file refuses it before it knows what the file starts.
     pub const fn is_unreadable_file(&self) -> bool {
         matches!(

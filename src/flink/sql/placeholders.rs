@@ -1,17 +1,12 @@
 //! Recognises the parts of a statement that a program or a template replaces before Flink gets it.
 
 use super::tokens::SqlToken;
-
-/// True for a key or a value such as `{format}`, `${FORMAT}`, `%s` or `__FORMAT__`.
-pub(super) fn has_placeholder(text: &str) -> bool {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || ".-_ ".contains(c);
-    !text.chars().all(is_plain) || text.contains("__")
-}
+use crate::config::placeholder::may_be_filled_in;
 
 /// True if a key or the name of a format reaches Flink as it is written. Scripts also replace words
 /// such as `FORMAT`.
 pub(super) fn is_literal(name: &str) -> bool {
-    !has_placeholder(name) && name.contains(char::is_lowercase)
+    !may_be_filled_in(name) && name.contains(char::is_lowercase)
 }
 
 /// True for a token outside of quotes that stands for further text, such as `{columns}` or `...`.

@@ -2,13 +2,14 @@
 
 use super::faults::MOST_PLACES;
 use super::metadata::unknown_metadata;
-use super::placeholders::{has_placeholder, is_placeholder};
+use super::placeholders::is_placeholder;
 use super::primary_keys::{enforced_key, unfitting_key};
 use super::statements::SqlStatement;
 use super::table_options::{TableOption, TableOptions, are_similar, letters_of};
 use super::tokens::SqlToken;
 use crate::config::Span;
 use crate::config::manifest::{TableFault, TableUse};
+use crate::config::placeholder::may_be_filled_in;
 use crate::flink::Version;
 use std::collections::HashMap;
 
@@ -261,7 +262,7 @@ fn wrong_value(option: &TableOption<'_>) -> Option<(Span, TableFault)> {
         meant,
         failing_use: allowed.failing_use,
     };
-    (!is_right && !has_placeholder(value)).then_some((option.place, fault))
+    (!is_right && !may_be_filled_in(value)).then_some((option.place, fault))
 }
 
 /// Reports `json.fail-on-missing-field` beside `json.ignore-parse-errors`.
