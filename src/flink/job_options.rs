@@ -1,7 +1,7 @@
 //! Checks the options that a job sets itself: with `SET` in SQL, or in PyFlink.
 
 use super::catalogue::{self, KeyMeaning, Spec, Type};
-use super::options::{STRATEGY, STRATEGY_OLD};
+use super::options::{self, STRATEGY, STRATEGY_OLD};
 use super::removed_values::find_removed;
 use super::restart::StrategyName;
 use super::{Version, convert};
@@ -84,7 +84,9 @@ pub(super) fn option_faults(
     };
 
     let faults = all.iter().take(MOST_OPTIONS).filter_map(|option| {
-        let mistake = key_mistake(option, versions).or_else(|| value_mistake(option, versions))?;
+        let mistake = key_mistake(option, versions)
+            .or_else(|| is_of_cluster(option.key).then_some(OptionMistake::OfCluster))
+            .or_else(|| value_mistake(option, versions))?;
         if is_replaced(option, all, newest) {
             return None;
         }
@@ -103,6 +105,11 @@ pub(super) fn option_faults(
     let first_unchecked = all.get(MOST_OPTIONS);
     let gap = first_unchecked.map(|option| fault_at(option, OptionMistake::TooMany));
     faults.chain(gap).collect()
+}
+
+/// True for an option that a session cluster does not take from a job (`tests/oracle/Retains.java`).
+pub(crate) fn is_of_cluster(key: &str) -> bool {
+    options::RETAINED.contains(&key)
 }
 
 /// True for an old key if the job also sets the current one, which Flink reads first.

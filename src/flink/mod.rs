@@ -15,7 +15,7 @@ pub mod java;
 pub mod job_build;
 pub mod job_file;
 pub mod job_kafka;
-mod job_options;
+pub(crate) mod job_options;
 pub mod job_servers;
 pub mod job_slots;
 pub mod job_source;

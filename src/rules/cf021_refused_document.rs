@@ -2,7 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject};
 use crate::config::Span;
-use crate::config::manifest::FaultKind;
+use crate::config::manifest::{ChartMistake, FaultKind};
 use crate::report::Severity;
 
 pub(super) static RULE: Rule = Rule {
@@ -19,6 +19,8 @@ fctl renders the templates of a Helm chart that starts Flink with its default va
 writes itself, unless an empty value beside it can be the cause. It also reports an `include` of a name that no chart of the
 project defines, if the chart has no dependencies, and a hyphen that Helm refuses: `.Values.task-slots`, `{{ end-}}`.
 Helm also refuses a variable that its template does not declare, such as `{{ $labels.pod }}` in an alert for Prometheus.
+It fails at `.Values.image`, `.Release.Name` and `.Chart.Name` where the dot is not the root: inside of `range` or `with`, and in a
+template that gets another argument. The rule reports the first such place for each of these three objects.
 
 Helm fails at `.Values.metrics.port` if the values have no `metrics`. This is a warning, because users can pass values of their
 own. The rule reports it only in a Git repository in which no file has that name as a key.
@@ -59,22 +61,28 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 let (problem, help) = problem_and_help(reason);
                 (format!("{program} refuses this YAML: {problem}"), help)
             }
-            FaultKind::InvalidTemplate { reason } => {
+            FaultKind::RefusedChart(ChartMistake::InvalidYaml(reason)) => {
                 let (problem, help) = problem_and_help(reason);
                 let message = format!("with the default values, Helm refuses this YAML: {problem}");
                 (message, help)
             }
-            FaultKind::UndefinedTemplate { name } => (
+            FaultKind::RefusedChart(ChartMistake::UndefinedTemplate(name)) => (
                 format!(
                     "no file of the chart defines the template `{name}`: Helm refuses the chart"
                 ),
                 "correct the name, or define it in `templates/_helpers.tpl`",
             ),
-            FaultKind::MisplacedHyphen => (
+            FaultKind::RefusedChart(ChartMistake::LostObject(object)) => (
+                format!(
+                    "this action, or a template that it includes, reads `.{object}` from a value that lacks it: Helm refuses the chart"
+                ),
+                "`range` and `with` change the dot: write `$` for the root there; an included template knows only its argument, so give it the root",
+            ),
+            FaultKind::RefusedChart(ChartMistake::MisplacedHyphen) => (
                 "the blanks around this hyphen are wrong: Helm refuses the chart".to_owned(),
                 "write the hyphen next to the braces, with a blank on its other side: `{{- end -}}`",
             ),
-            FaultKind::UndefinedTemplateVariable { name } => (
+            FaultKind::RefusedChart(ChartMistake::UndefinedVariable(name)) => (
                 format!(
                     "the template does not declare {}: Helm refuses the chart",
                     name.as_ref()
@@ -82,7 +90,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 ),
                 "correct the name; if the text is for Prometheus, put each action between backticks: {{`{{ $value }}`}}",
             ),
-            FaultKind::MissingValues { path } => {
+            FaultKind::RefusedChart(ChartMistake::MissingValues(path)) => {
                 let message = format!(
                     "values.yaml has no `{path}`: Helm refuses the chart with its default values"
                 );
@@ -91,7 +99,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                     .help("add this map to values.yaml, with each key that the templates read");
                 continue;
             }
-            FaultKind::HyphenInTemplate => {
+            FaultKind::RefusedChart(ChartMistake::HyphenInName) => {
                 report_hyphen(subject, findings, fault.place);
                 continue;
             }

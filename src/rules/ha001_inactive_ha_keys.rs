@@ -108,8 +108,7 @@ fn report_inactive(
         finding = finding.related(mode.value_span, "high availability is off");
     }
 
-    let is_on_kubernetes = subject.target.deployment == Deployment::Kubernetes;
-    let mode = if is_on_kubernetes && version >= Version::V1_16 {
+    let mode = if subject.target.deployment == Deployment::Kubernetes {
         HaMode::Kubernetes
     } else {
         HaMode::ZooKeeper

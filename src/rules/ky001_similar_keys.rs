@@ -325,6 +325,9 @@ fn ends_with_other_subject(subject: &Subject<'_>, key: &str, similar: SimilarKey
         Type::MemorySize => &["size"],
         Type::Enum => &["mode", "policy", "strategy", "type"],
         Type::String if spec.key.to_lowercase().ends_with("dir") => &["path", "uri", "url"],
+        Type::String if spec.key.ends_with("host") || spec.key.ends_with("address") => {
+            &["address", "host", "ip", "name"]
+        }
         Type::String => &["class", "mode", "name", "path", "type"],
         Type::Double | Type::Float | Type::Map => &[],
     };

@@ -2,6 +2,7 @@
 
 use super::{Check, Findings, Rule, Subject, ky004_wrong_value, rs008_unknown_strategy};
 use crate::config::manifest::{FaultKind, JobOptionFault, OptionMistake};
+use crate::flink::job_options::is_of_cluster;
 use crate::flink::{Version, catalogue};
 use crate::report::Severity;
 
@@ -17,6 +18,7 @@ Each `SET 'key' = 'value';` in a `.sql` file, and each call such as `config.set_
 - The key is nearly that of an option, such as `execution.checkpoint.interval`.
 - The job's Flink version has the option under another name. If it does not have the option at all, the finding is an info.
 - The value does not fit the type of the option, names no restart strategy, or names a state backend that Flink 2 has removed.
+- The job sets the number of retained checkpoints. A session cluster reads that only from its own configuration. This is an info.
 
 The rule checks keys that begin with `execution.`, `parallelism.`, `pipeline.`, `python.`, `restart-strategy`, `sql-client.`, `state.`
 or `table.`. It does not report an ignored key if the file also sets the right one. It does not read Java, keys without quotes or
@@ -50,13 +52,16 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
 
-        // Jobs mostly work without an option that their version does not have.
-        let severity =
-            if fault.kind.is_gap() || matches!(option.mistake, OptionMistake::Absent { .. }) {
-                Severity::Info
-            } else {
-                Severity::Warning
-            };
+        // Jobs mostly work without an option that their version does not have, or that only the cluster reads.
+        let severity = if fault.kind.is_gap()
+            || matches!(
+                option.mistake,
+                OptionMistake::Absent { .. } | OptionMistake::OfCluster
+            ) {
+            Severity::Info
+        } else {
+            Severity::Warning
+        };
         let version = Version::of_release(&option.version).unwrap_or_else(|| subject.version());
         let (message, help) = message_and_help(option, version);
 
@@ -71,7 +76,9 @@ fn message_and_help(fault: &JobOptionFault, version: Version) -> (String, String
     match &fault.mistake {
         OptionMistake::Misspelt { meant, is_sure } => (
             format!("Flink ignores `{key}`: it has no such option"),
-            if *is_sure {
+            if is_of_cluster(meant) {
+                cluster_help(meant)
+            } else if *is_sure {
                 format!("write `{meant}` if you mean that option; otherwise delete this one")
             } else {
                 format!(
@@ -81,7 +88,15 @@ fn message_and_help(fault: &JobOptionFault, version: Version) -> (String, String
         ),
         OptionMistake::OtherName { name } => (
             format!("Flink {version} ignores `{key}`: it has another name for this option"),
-            format!("write `{name}`"),
+            if is_of_cluster(name) {
+                cluster_help(name)
+            } else {
+                format!("write `{name}`")
+            },
+        ),
+        OptionMistake::OfCluster => (
+            format!("a session cluster ignores `{key}` in a job"),
+            cluster_help(key),
         ),
         OptionMistake::Absent { available } => (
             format!("Flink {version} ignores `{key}`: it does not have this option"),
@@ -107,4 +122,8 @@ fn message_and_help(fault: &JobOptionFault, version: Version) -> (String, String
             format!("write `{replacement}`"),
         ),
     }
+}
+
+fn cluster_help(option: &str) -> String {
+    format!("set `{option}` in the configuration of the JobManager instead")
 }

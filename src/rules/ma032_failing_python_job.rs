@@ -287,6 +287,15 @@ fn missing_method_help(class: &str, method: &str, methods: &[&str]) -> String {
         return "write `set_record_serializer(KafkaRecordSerializationSchema.builder().set_topic(TOPIC).set_value_serialization_schema(SimpleStringSchema()).build())`, and import both classes".to_owned();
     }
 
+    if class == "FlinkKafkaConsumer" && method == "assign_timestamps_and_watermarks" {
+        return "call it on the stream that `env.add_source` returns, and go on with its result"
+            .to_owned();
+    }
+
+    if method == "set_python_executable" {
+        return "call it on the `StreamExecutionEnvironment`, or on the `TableConfig` of a table environment".to_owned();
+    }
+
     if class == "Types" && method == "Row" {
         return format!("write `Types.ROW([...])`{ROW_HELP}");
     }

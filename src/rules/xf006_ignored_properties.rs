@@ -30,6 +30,7 @@ pub(super) static RULE: Rule = Rule {
   `TASK_MANAGER_HEAP_SIZE`, `HIGH_AVAILABILITY`, or `taskmanager.numberOfTaskSlots` as a variable of its own.
 - A service that lists `FLINK_PROPERTIES` several times. Docker Compose keeps only the last.
 - `-Xmx` in `JAVA_OPTS`, which no script reads, or in `JVM_ARGS`, behind which the scripts add their own `-Xmx`.
+- `FLINK_CLASSPATH` with a path outside of `/opt/flink/lib`.
 - A restart strategy that only the TaskManagers of a compose file have.
 - Options for TaskManagers that only the JobManager of a compose file has: the number of slots, `jobmanager.rpc.port`, and
   `s3.endpoint` if checkpoints go to S3. Each container has its own configuration.
@@ -37,6 +38,7 @@ pub(super) static RULE: Rule = Rule {
   own interval has no effect. Tried with Flink 1.12 and 2.3.
 - `execution.checkpointing.interval` of a session cluster, if the services that submit jobs lack it, and no job or script of
   the repository turns checkpoints on. A job takes this option from its client. Tried with Flink 1.12 and 2.3.
+  If only TaskManagers have the option and no service submits jobs, the JobManager counts as the client.
 
 A variable that only repeats what the mounted file sets is not reported.
 
@@ -190,6 +192,10 @@ fn variable_message(subject: &Subject<'_>, fault: &FaultKind) -> Option<Variable
         FaultKind::StrategyOfTaskManager { service } => return Some(strategy_message(service)),
         FaultKind::EarlyHeartbeatTimeout(early) => heartbeat_texts(early),
         FaultKind::ClientWithoutInterval { client } => return Some(interval_message(client)),
+        FaultKind::ClassPathInVariable => (
+            "FLINK_CLASSPATH has no effect: Flink's scripts build the class path from `lib`".to_owned(),
+            "delete it; mount the directory with the jars at /opt/flink/lib/more in each container of Flink".to_owned(),
+        ),
         FaultKind::HeapInVariable { variable } => return Some(heap_message(variable)),
         _ => return no_start_script_message(fault),
     };

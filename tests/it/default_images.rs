@@ -84,3 +84,20 @@ fn each_image_counts_by_itself() {
         "`bitnami/zookeeper`",
     );
 }
+
+#[test]
+fn a_service_can_share_the_profiles_of_the_job_manager() {
+    for (profiles, expected) in [
+        ("[all, flink]", "MinIO no longer"),
+        ("[all]", ""),
+        ("[ml]", ""),
+    ] {
+        let text = format!(
+            "services:
+  jobmanager: {{image: 'flink:1.20.1', command: jobmanager, profiles: [flink, all]}}
+  store: {{image: minio/minio, profiles: {profiles}}}
+"
+        );
+        crate::setup_faults::assert_finding("MA031", &[("compose.yaml", &text)], expected);
+    }
+}

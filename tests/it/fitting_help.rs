@@ -65,6 +65,14 @@ fn the_old_name_keeps_the_ha_mode() {
 }
 
 #[test]
+fn old_versions_on_kubernetes_need_no_zookeeper() {
+    let lines = "flinkConfiguration: {high-availability.storageDir: 's3://heron/ha'}";
+    let args = ["--flink-version", "1.15"];
+    let help = helps("HA001", "heron.yaml", &deployment(lines), &args).concat();
+    assert!(help.contains("KubernetesHaServicesFactory"), "{help}");
+}
+
+#[test]
 fn standby_job_managers_are_reported_at_the_line_that_fails_to_turn_ha_on() {
     let count = |rule: &str, option: &str| {
         let lines = format!("jobManager: {{replicas: 2}}\nflinkConfiguration: {{{option}}}");

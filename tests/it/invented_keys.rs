@@ -66,6 +66,7 @@ fn a_further_word_is_only_removed_if_it_names_the_type() {
         ("parallelism.default.max: 128", false),
         ("state.checkpoints.dir.size: 1g", false),
         ("execution.checkpointing.interval.ms: 1000", true),
+        ("jobmanager.bind-host-address: 10.0.0.1", true),
         ("state.backend.incremental.enabled: true", true),
         ("state.checkpoints.dir.path: s3://a/b", true),
     ] {

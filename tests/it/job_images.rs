@@ -286,3 +286,26 @@ fn the_network_memory_has_limits_and_no_size() {
         "set `taskmanager.memory.network.min` and",
     );
 }
+
+#[test]
+fn a_page_can_open_a_shell_before_it_submits_a_job() {
+    const FAULT: &str = "which has no program `python`";
+
+    for (shell, between, expected) in [
+        ("docker exec -it boss bash", "", FAULT),
+        ("docker compose exec boss /bin/sh", "# submit\n$ ", FAULT),
+        ("docker exec -it boss bash", "```\nThen:\n```sh\n", FAULT),
+        ("docker exec -it boss bash", "exit\n", ""),
+        ("docker exec -it boss bash", "cd /tmp\n", ""),
+        ("docker exec -it boss bash", "```\n## On a host\n```\n", ""),
+        ("docker exec -it boss bash", "```\nType `exit`.\n```\n", ""),
+        ("docker exec -it kafka bash", "", ""),
+    ] {
+        let page = format!("```\n{shell}\n{between}flink run -py /jobs/orders.py\n```\n");
+        let files = [
+            ("compose.yaml", &*crate::setup_faults::cluster("")),
+            ("README.md", &page),
+        ];
+        assert_finding("MA026", &files, expected);
+    }
+}

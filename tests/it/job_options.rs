@@ -232,3 +232,19 @@ fn options_beyond_the_limit_do_not_count_as_checked() {
         "{output}"
     );
 }
+
+/// `tests/oracle/Retains.java` shows this on a real cluster.
+#[test]
+fn only_the_cluster_sets_the_number_of_checkpoints() {
+    let newer_name = check("1.18.1", &[("execution.checkpointing.num-retained", "3")]);
+    assert!(
+        newer_name.contains(
+            "set `state.checkpoints.num-retained` in the configuration of the JobManager"
+        ),
+        "{newer_name}"
+    );
+
+    let sql = "SET 'state.checkpoints.num-retained' = '3';";
+    let text = report("a.sql", sql, &["--format", "concise"]);
+    assert!(text.contains("note: a session cluster ignores"), "{text}");
+}

@@ -40,12 +40,10 @@ fn old_libraries_need_flink_1() {
 fn the_default_of_an_unset_variable_counts() {
     let image = "image: ${BASE:-flink}";
     assert!(reports("MA024", image, "", &[KAFKA_JOB]));
-    assert!(!reports(
-        "MA024",
-        image,
-        "",
-        &[KAFKA_JOB, ("up.sh", "export BASE=wren")]
-    ));
+
+    let with_script = |line| reports("MA024", image, "", &[KAFKA_JOB, ("up.sh", line)]);
+    assert!(!with_script("export BASE=wren"));
+    assert!(with_script("# Set BASE to use another image."));
 }
 
 #[test]

@@ -75,7 +75,9 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
         warning MA032: PyFlink gives this method no collector: the job fails when it calls the method
           delete this parameter, and emit each result with `yield value`; a function that got the collector must yield, too, and be called with `yield from`
         warning MA032: the context of PyFlink has no `output`: this call fails, and the side output gets nothing
-          write `yield tag, value`, `yield` the other results too, and read the tag with `get_side_output`; that needs PyFlink 1.16 or later; without a tag, write `yield value`"#]].assert_eq(&all.join("\n"));
+          write `yield tag, value`, `yield` the other results too, and read the tag with `get_side_output`; that needs PyFlink 1.16 or later; without a tag, write `yield value`
+        warning MA032: PyFlink's `ExecutionConfig` has no method `set_python_executable`: this call fails
+          call it on the `StreamExecutionEnvironment`, or on the `TableConfig` of a table environment"#]].assert_eq(&all.join("\n"));
 }
 
 #[test]
@@ -243,6 +245,7 @@ fn a_search_leaves_out_tests_and_foreign_code() {
         "tests/a.py",
         "test_a.py",
         "a_old.py",
+        "a_bckp.py",
         "env/site-packages/a.py",
         "pyflink/java_gateway.py",
     ] {
@@ -517,12 +520,4 @@ fn one_missing_version_is_one_warning() {
 
     let ignored = job.replacen('\n', "  # fctl: ignore[MA032]\n", 1);
     assert!(crate::plain_pods::findings(&[("job.py", &ignored), files[1]]).contains("`OutputTag`"));
-}
-
-#[test]
-fn types_cannot_make_a_record() {
-    let job = "from pyflink.common import Types\nrecord = Types.Row(1)\n";
-    expect![[r#"
-        warning MA032: PyFlink's `Types` has no method `Row`: this call fails
-          write `Types.ROW([...])` for a type; for a record, write `Row(...)` instead, and import `Row` from `pyflink.common`"#]].assert_eq(&crate::plain_pods::findings(&[("job.py", job)]));
 }

@@ -27,7 +27,7 @@ impl Mistake {
     }
 }
 
-pub(crate) const MISTAKES: [Mistake; 32] = [
+pub(crate) const MISTAKES: [Mistake; 33] = [
     Mistake {
         code: "class Later(KeyedProcessFunction):\n  def process_element(self, value, ctx):\n    ctx.timer_service().register_event_time_timer(1)\n  def on_timer(self, time, ctx):\n    <pass|yield from ()>\nwords.key_by(str).process(Later()).print()",
         error: "'NoneType' object is not iterable",
@@ -187,5 +187,10 @@ pub(crate) const MISTAKES: [Mistake; 32] = [
         code: "from pyflink.datastream import OutputTag\ntag = OutputTag('late')\nclass Split(ProcessFunction):\n  def process_element(self, value, ctx):\n    <ctx.output(tag, value)|yield tag, value>\nwords.process(Split()).get_side_output(tag).print()",
         error: "no attribute 'output'",
         since: "1.16",
+    },
+    Mistake {
+        code: "env<.get_config()|>.set_python_executable('python')\nwords.map(str).print()",
+        error: "no attribute 'set_python_executable'",
+        since: "1.12",
     },
 ];

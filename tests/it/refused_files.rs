@@ -420,3 +420,35 @@ fn an_empty_entry_of_ports_is_deleted() {
     let found = findings(&[("compose.yaml", &text)]);
     assert!(found.contains("delete this empty entry"), "{found}");
 }
+
+#[test]
+fn only_the_root_has_the_values() {
+    const HELPER: &str = "{{ define \"name\" }}{{ .Chart.Name }}{{ end }}";
+    let others = [
+        ("wren/templates/_helpers.tpl", HELPER),
+        ("wren/values.yaml", "a: b\njobs: [{name: c}]"),
+    ];
+    let in_comment = |actions| in_chart(&pod(&format!("# {actions}")), &others);
+
+    for actions in [
+        "{{ range .Values.jobs }}{{ .Values.a }}{{ end }}",
+        "{{ range .Values.jobs }}{{ if .Values.a }}{{ end }}{{ end }}",
+        "{{ with .Values.a }}{{ .Release.Name }}{{ end }}",
+        "{{ include \"name\" (dict \"root\" .) }}",
+    ] {
+        assert_eq!(in_comment(actions), ["error"], "{actions}");
+    }
+    for actions in [
+        "{{ range .Values.jobs }}{{ $.Values.a }}{{ .name }}{{ end }}",
+        "{{ range .Values.jobs }}{{ (.Values).a }}{{ end }}",
+        "{{ range .Values.jobs }}{{ and .b .Values.a }}{{ end }}",
+        "{{ range .Values.jobs }}{{ $all := merge . $ }}{{ .Values.a }}{{ end }}",
+        "{{ range .Values.jobs }}{{ $_ := set . \"Values\" $.Values }}{{ .Values.a }}{{ end }}",
+        "{{ range .Values.none }}{{ .Values.a }}{{ end }}",
+        "{{ include \"name\" (merge (dict \"a\" 1) .) }}",
+        "{{ include \"name\" (dict \"Chart\" .Chart) }}",
+        "{{ template \"name\" }}",
+    ] {
+        assert_eq!(in_comment(actions), NONE, "{actions}");
+    }
+}

@@ -251,3 +251,15 @@ fn one_line_is_one_finding() {
         cluster("environment:\n  - FLINK_PROPERTIES=\"taskmanager.numberOfTaskSlots: 1\"");
     assert_eq!(in_compose("KY004", &refused, &[]), NONE);
 }
+
+#[test]
+fn a_page_gives_a_named_volume_to_flink() {
+    let compose = with_options(
+        "state.checkpoints.dir: file:///data\\nexecution.checkpointing.interval: 1min",
+        "volumes: [state:/data]",
+    ) + "volumes: {state: {}}\n";
+    let check = |text| in_compose("CP011", &compose, &[("README.md", text)]);
+
+    assert_eq!(check("docker exec boss chown flink:flink /data"), NONE);
+    assert_eq!(check("docker exec db chown pg /pg"), ["warning"]);
+}

@@ -46,6 +46,30 @@ fn a_job_needs_its_jars_and_hadoop() {
     }
 }
 
+#[test]
+#[ignore = "needs Flink's jars: tests/run oracle"]
+fn a_session_cluster_decides_how_many_checkpoints_remain() {
+    for (version, backend) in [("1.12.5", "filesystem"), ("2.3.0", "hashmap")] {
+        let directory = crate::scratch();
+        let output = java_for_job(&class_path(version), directory.path())
+            // The REST server cannot take uploads into a relative directory.
+            .arg(format!("-Djava.io.tmpdir={}", directory.path().display()))
+            .arg(concat!(
+                env!("CARGO_MANIFEST_DIR"),
+                "/tests/oracle/Retains.java"
+            ))
+            .arg(backend)
+            .output()
+            .expect("java");
+
+        let text = String::from_utf8_lossy(&output.stdout);
+        assert!(
+            text.lines().any(|line| line == "retained=2"),
+            "{version}: {output:?}"
+        );
+    }
+}
+
 /// A job with a value that no option takes shows whether Flink reads a key.
 fn scripts_of(case: &OptionCase) -> [String; 2] {
     const QUERY: &str = "CREATE TABLE t (a INT) WITH ('connector'='datagen', 'number-of-rows'='1') ; SELECT COUNT(*) FROM t";

@@ -146,3 +146,31 @@ fn masters_are_what_start_cluster_starts() {
         }
     }
 }
+
+/// XF006 reports `FLINK_CLASSPATH`, and recommends a directory below `lib`.
+#[test]
+#[ignore = "needs what Flink ships: tests/run oracle"]
+fn the_class_path_has_only_the_jars_below_lib() {
+    let lib = tempfile::tempdir().expect("a directory");
+    std::fs::create_dir(lib.path().join("more")).expect("a directory");
+    for jar in ["flink-dist-1.jar", "more/wren.jar"] {
+        write(&lib.path().join(jar), "");
+    }
+
+    for (release, _) in releases() {
+        let config = std::fs::read_to_string(shipped(&release).join("bin/config.sh"));
+        let script = function(&config.expect("a script"), "constructFlinkClassPath");
+        let output = Command::new("bash")
+            .args(["-c", &format!("{script}\necho $(constructFlinkClassPath)")])
+            .env("FLINK_LIB_DIR", lib.path())
+            .env("FLINK_CLASSPATH", "/jars/heron.jar")
+            .output()
+            .expect("bash runs");
+
+        let class_path = String::from_utf8_lossy(&output.stdout);
+        assert!(
+            class_path.contains("more/wren.jar") && !class_path.contains("heron"),
+            "{release}: {output:?}"
+        );
+    }
+}

@@ -9,11 +9,14 @@ from names import import_modules, versions_of_items
 # The classes that most jobs use. Each name has only one meaning in PyFlink.
 CLASSES = """
     CheckpointConfig Configuration DataStream DataTypes Duration EnvironmentSettings EnvironmentSettings.Builder
-    EventTimeSessionWindows ExecutionConfig KafkaOffsetsInitializer KafkaRecordSerializationSchema
-    KafkaRecordSerializationSchemaBuilder KafkaSink KafkaSinkBuilder KafkaSource KafkaSourceBuilder KeyedStream
-    SessionWindowTimeGapExtractor SlidingEventTimeWindows SlidingProcessingTimeWindows StatementSet
-    StreamExecutionEnvironment StreamTableEnvironment TableConfig TableEnvironment Time TumblingEventTimeWindows
-    TumblingProcessingTimeWindows Types WatermarkStrategy WindowedStream
+    EventTimeSessionWindows ExecutionConfig FlinkKafkaConsumer FlinkKafkaProducer JdbcConnectionOptions
+    JdbcConnectionOptions.JdbcConnectionOptionsBuilder JdbcExecutionOptions JdbcExecutionOptions.Builder JdbcSink
+    KafkaOffsetsInitializer KafkaRecordSerializationSchema KafkaRecordSerializationSchemaBuilder KafkaSink
+    KafkaSinkBuilder KafkaSource KafkaSourceBuilder KeyedStream ListStateDescriptor MapStateDescriptor
+    SessionWindowTimeGapExtractor SlidingEventTimeWindows SlidingProcessingTimeWindows StateTtlConfig
+    StateTtlConfig.Builder StatementSet StreamExecutionEnvironment StreamTableEnvironment TableConfig TableEnvironment
+    TableResult Time TumblingEventTimeWindows TumblingProcessingTimeWindows Types ValueStateDescriptor WatermarkStrategy
+    WindowedStream
 """.split()
 
 
@@ -24,6 +27,8 @@ def parameter_text(parameter):
 
 
 def result_and_parameters(member):
+    if inspect.isclass(member) and member.__qualname__ in CLASSES:
+        return member.__qualname__, "*"
     if not inspect.isroutine(member):
         return "-", "*"
 

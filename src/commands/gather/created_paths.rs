@@ -33,16 +33,21 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
             is_creation || is_change && (is_named || may_be_meant && !line.starts_with("RUN "))
         })
     };
-    let gives_to_flink = |text: &str| {
-        let mut lines = text.lines().filter(|line| has_word(line, "chown"));
-        lines.any(|line| has_word(line, "exec") && contains_any(line, &["flink:", "9999"]))
-    };
 
-    let is_program = |other: &Path| is_script(other) || other.extension() == Some("py".as_ref());
     !exists
         && !any_file_around(path, bounds, |o| o == path || is_script(o), changes_owner)
-        && !any_file_around(path, bounds, is_program, gives_to_flink)
+        && !is_given_to_flink(path, bounds)
         && !names_unseen_script(path, bounds)
+}
+
+/// True if a script or a page around a compose file gives a directory to Flink's user with
+/// `docker exec`.
+pub(super) fn is_given_to_flink(path: &Path, bounds: &Bounds) -> bool {
+    let is_program = |other: &Path| is_script(other) || other.extension() == Some("py".as_ref());
+    any_file_around(path, bounds, is_program, |text| {
+        let mut lines = text.lines().filter(|line| has_word(line, "chown"));
+        lines.any(|line| has_word(line, "exec") && contains_any(line, &["flink:", "9999"]))
+    })
 }
 
 /// True if a command has a path with a variable that can stand for `directory` or one above it.

@@ -118,7 +118,16 @@ pub(super) fn is_resource(path: &Path) -> bool {
 
 /// True for `Dockerfile.old` and `archive/values.yaml`.
 pub(super) fn is_old_copy(path: &str) -> bool {
-    const WORDS: [&str; 6] = ["archive", "backup", "bak", "deprecated", "old", "orig"];
+    const WORDS: [&str; 8] = [
+        "archive",
+        "backup",
+        "bak",
+        "bckp",
+        "bkp",
+        "deprecated",
+        "old",
+        "orig",
+    ];
 
     let mut parts = path.rsplit('/');
     let in_name = parts.next().unwrap_or(path).split(['.', '-', '_']);

@@ -24,6 +24,7 @@ mod compose_checks;
 mod compose_environment;
 mod compose_part;
 mod configuration;
+mod container_shell;
 mod containers;
 mod context;
 mod copy_source;

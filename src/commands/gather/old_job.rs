@@ -55,11 +55,11 @@ fn names_new_connector(line: &str) -> bool {
         && contains_any(&line.to_lowercase(), &["kafka", "version"])
 }
 
-/// True if the repository names these variables only in the names of images.
+/// True if the repository names these variables only in the names of images, and in comments.
 pub(super) fn keep_defaults(file: &ConfigFile, variables: &[String]) -> bool {
     variables.iter().all(|name| {
         !may_have_line(file, |line| {
-            line.contains(name) && !line.starts_with("image:")
+            line.contains(name) && !line.starts_with("image:") && !line.starts_with('#')
         })
     })
 }

@@ -10,8 +10,8 @@ use super::file_text::FileText;
 use super::files_around::has_word;
 use super::project_files::{ProjectFiles, repository_root};
 use super::repository_lines::may_have_text;
-use crate::config::helm::render::{ChartRefusal, RefusalCause, UNKNOWN_VALUE};
-use crate::config::manifest::{ContainerFault, FaultKind};
+use crate::config::helm::render::{ChartRefusal, UNKNOWN_VALUE};
+use crate::config::manifest::{ChartMistake, ContainerFault, FaultKind};
 use crate::io::{Bounds, ConfigFile};
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
@@ -39,34 +39,29 @@ fn read_faults(directory: &Path, template: &ConfigFile) -> Option<ChartFaults> {
     let bounds = &template.bounds;
     let chart = JoinedChart::new(read_chart_files(directory, bounds)?);
     let mut known_names = None;
-    let mut missing_paths = HashSet::new();
+    let mut shared = HashSet::new();
     let mut faults = Vec::new();
 
     for ChartRefusal { file, place, cause } in chart.for_renderer().refusals() {
-        let kind = match cause {
-            RefusalCause::InvalidYaml(reason) => FaultKind::InvalidTemplate { reason },
-            RefusalCause::HyphenInName => FaultKind::HyphenInTemplate,
-            RefusalCause::MisplacedHyphen => FaultKind::MisplacedHyphen,
-            RefusalCause::UndefinedVariable(name) => FaultKind::UndefinedTemplateVariable { name },
-            RefusalCause::MissingValues(path) => {
-                if !missing_paths.insert(path.clone()) || may_get_values(directory, template, &path)
-                {
-                    continue;
-                }
-                FaultKind::MissingValues { path }
+        // Most templates share their helpers and values, so such a mistake is only reported once.
+        let is_reported = match &cause {
+            ChartMistake::LostObject(_) => shared.insert(cause.clone()),
+            ChartMistake::MissingValues(path) => {
+                shared.insert(cause.clone()) && !may_get_values(directory, template, path)
             }
-            RefusalCause::UndefinedTemplate(name) => {
-                // One definition helps all templates, so a name is only reported once.
+            ChartMistake::UndefinedTemplate(name) => {
                 let names = known_names.get_or_insert_with(|| defined_names(directory, bounds));
-                let is_new = names
-                    .as_mut()
-                    .is_some_and(|names| names.insert(name.clone()));
-                if !is_new || !is_plain_name(&name) {
-                    continue;
-                }
-                FaultKind::UndefinedTemplate { name }
+                names.as_ref().is_some_and(|names| !names.contains(name))
+                    && shared.insert(cause.clone())
+                    && is_plain_name(name)
             }
+            _ => true,
         };
+        if !is_reported {
+            continue;
+        }
+
+        let kind = FaultKind::RefusedChart(cause);
         let path = PathBuf::from(&chart.files[file].1.name);
         faults.push((path, ContainerFault::new(kind, place)));
     }

@@ -1,7 +1,7 @@
 //! Compares the local directories in a configuration with the volumes of the services that get it.
 
 use super::containers::{DescribedContainer, read_text, services_of};
-use super::created_paths::{changes_permissions, is_created_by_docker};
+use super::created_paths::{changes_permissions, is_created_by_docker, is_given_to_flink};
 use super::files_around::{any_file_around, is_yaml};
 use super::merged_compose::{may_be_overridden, may_get_more_services};
 use crate::config::dockerfile::GivenFile;
@@ -144,7 +144,7 @@ pub(super) fn belongs_to_root(compose_file: &Path, volume: &str, bounds: &Bounds
     let is_new = if is_host_directory(volume) {
         is_created_by_docker(compose_file, volume, bounds)
     } else {
-        !is_for_podman(compose_file)
+        !is_for_podman(compose_file) && !is_given_to_flink(compose_file, bounds)
     };
 
     let is_other_yaml = |other: &Path| other != compose_file && is_yaml(other);

@@ -2,6 +2,7 @@
 
 use super::cache::Cache;
 use super::client_gateway::unreached_gateway;
+use super::container_shell::with_shells_joined;
 use super::containers::{DescribedContainer, read_text};
 use super::exercise::{is_page, may_be_exercise};
 use super::files_around::{
@@ -360,7 +361,10 @@ fn exec_lines(file: &ConfigFile, compose_file: &Path) -> Vec<(PathBuf, String)> 
     all.extend(distant_pages(file, &all));
 
     let scripts = all.into_iter().filter_map(|(path, text)| {
-        let joined = text.replace('\r', "").replace("\\\n", " ");
+        let mut joined = text.replace('\r', "").replace("\\\n", " ");
+        if is_page(&path) {
+            joined = with_shells_joined(&joined);
+        }
         let lines = joined
             .lines()
             // From here on, a script can print commands instead of running them.

@@ -279,6 +279,27 @@ pub(super) fn active(services: Part<'_>) -> impl Iterator<Item = (Part<'_>, Part
     services.filter(|(_, service)| service.get("profiles").is_none())
 }
 
+/// The services without a profile, and those that have each profile of the JobManager.
+pub(super) fn started_with_flink(services: Part<'_>) -> impl Iterator<Item = Part<'_>> {
+    let profiles_of = |service| -> Vec<&str> {
+        let profiles = list(service, "profiles");
+        profiles.filter_map(Part::text).collect()
+    };
+    let job_manager = optional(services).find(|(name, _)| {
+        let name = name.text().unwrap_or("");
+        name.replace(['-', '_'], "").contains("jobmanager")
+    });
+    let wanted = job_manager.map_or_else(Vec::new, |(_, service)| profiles_of(service));
+
+    let with_profiles = optional(services).filter(move |(_, service)| {
+        let own = profiles_of(*service);
+        !wanted.is_empty() && wanted.iter().all(|profile| own.contains(profile))
+    });
+    active(services)
+        .chain(with_profiles)
+        .map(|(_, service)| service)
+}
+
 /// The services that only a profile turns on.
 fn optional(services: Part<'_>) -> impl Iterator<Item = (Part<'_>, Part<'_>)> {
     let services = services.pairs().take(MOST_SERVICES);

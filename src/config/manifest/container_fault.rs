@@ -1,6 +1,7 @@
 //! What can be wrong with a container, apart from its configuration.
 
 use super::call_fault::{S3Fault, ServiceFault, TargetMistake};
+use super::chart_fault::ChartMistake;
 use super::compose_fault::{Refusal, SplitMistake};
 use super::image_fault::{ImageFault, NeighbourFault, StepFault};
 use super::job_fault::{EarlyTimeout, JobCheck, JobFault, JobNeed, Library};
@@ -427,27 +428,8 @@ pub enum FaultKind {
         program: &'static str,
         reason: String,
     },
-    /// With the default values, a template of a chart writes invalid YAML.
-    InvalidTemplate {
-        reason: String,
-    },
-    /// A template of a chart has a field or a variable with a hyphen in its name.
-    HyphenInTemplate,
-    /// A template of a chart has an action such as `{{ end-}}` or `{{ - if`.
-    MisplacedHyphen,
-    /// A template of a chart uses a variable that it does not declare, such as Prometheus's
-    /// `$labels`.
-    UndefinedTemplateVariable {
-        name: Option<String>,
-    },
-    /// A template of a chart includes another one, which no file defines.
-    UndefinedTemplate {
-        name: String,
-    },
-    /// A template reads a key of this map, which the values of its chart lack: `flink.metrics`.
-    MissingValues {
-        path: String,
-    },
+    /// With the default values, Helm fails at a template.
+    RefusedChart(ChartMistake),
     /// The pods that mount a ConfigMap are in another namespace.
     OtherNamespace {
         /// The name of the object that starts them.
@@ -508,6 +490,8 @@ pub enum FaultKind {
     SampleArgument {
         text: String,
     },
+    /// `FLINK_CLASSPATH` names jars outside of `lib`. The scripts build the class path without it.
+    ClassPathInVariable,
     /// A variable has `-Xmx`, which does not reach the JVM, or which Flink's own flag replaces.
     HeapInVariable {
         variable: &'static str,
@@ -588,16 +572,7 @@ impl FaultKind {
 
     /// True if the program that reads the file refuses it before it knows what the file starts.
     pub const fn is_unreadable_file(&self) -> bool {
-        matches!(
-            self,
-            Self::InvalidYaml { .. }
-                | Self::InvalidTemplate { .. }
-                | Self::HyphenInTemplate
-                | Self::MisplacedHyphen
-                | Self::UndefinedTemplateVariable { .. }
-                | Self::UndefinedTemplate { .. }
-                | Self::MissingValues { .. }
-        )
+        matches!(self, Self::InvalidYaml { .. } | Self::RefusedChart(_))
     }
 }
 

@@ -40,7 +40,8 @@ use super::started::count_task_managers;
 use super::template::is_about_flink;
 use super::unreached_job_manager::unreached_job_manager;
 use super::unread_variables::{
-    config_file_in_command, heap_in_variable, repeated_properties, unread_variables,
+    class_path_in_variable, config_file_in_command, heap_in_variable, repeated_properties,
+    unread_variables,
 };
 use super::unwritable_directory::{unwritable_directory, unwritable_tmp};
 use super::workload::image_maker;
@@ -200,6 +201,7 @@ fn faults_of_container(
     faults.extend(colon_in_command(container));
     faults.extend(unread_variables(configured));
     faults.extend(heap_in_variable(container));
+    faults.extend(class_path_in_variable(container));
     faults.extend(config_file_in_command(container));
     faults.extend(sample_argument(container));
     faults.extend(unquoted_variables(container));

@@ -27,6 +27,8 @@ pub enum OptionMistake {
     UnknownStrategy { strategy: String },
     /// Only Flink 1 has the value.
     RemovedValue { replacement: &'static str },
+    /// Only the configuration of the JobManager can set the option.
+    OfCluster,
     /// This option and the later ones were not checked.
     TooMany,
 }

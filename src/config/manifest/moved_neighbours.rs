@@ -1,7 +1,7 @@
 //! Finds the services beside Flink whose images Docker Hub no longer has, or that no longer work.
 
 use super::bitnami_image::moved_program;
-use super::compose_refusal::active;
+use super::compose_refusal::started_with_flink;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::failing_neighbours::failing_neighbour;
 use super::image::known_text;
@@ -10,9 +10,11 @@ use crate::config::yaml::document::Part;
 
 /// One fault for each cause, with the places of all its images. `root` is a compose file.
 pub(super) fn moved_neighbours(root: Part<'_>) -> Vec<ContainerFault> {
-    let services = root.get("services").into_iter().flat_map(active);
+    let services = root
+        .get("services")
+        .into_iter()
+        .flat_map(started_with_flink);
     let pulled: Vec<_> = services
-        .map(|(_, service)| service)
         .filter(|service| {
             ["build", "extends", "pull_policy"]
                 .iter()

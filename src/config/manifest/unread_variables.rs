@@ -175,6 +175,20 @@ pub(super) fn heap_in_variable(container: &FlinkContainer) -> Option<ContainerFa
     })
 }
 
+/// Finds `FLINK_CLASSPATH` with other places than `lib`, which is on the class path anyway.
+pub(super) fn class_path_in_variable(container: &FlinkContainer) -> Option<ContainerFault> {
+    if container.process.is_none() || !container.may_be_official() {
+        return None;
+    }
+
+    let variable = container.variable("FLINK_CLASSPATH")?;
+    let is_elsewhere = |entry: &str| entry.starts_with('/') && !entry.starts_with("/opt/flink/lib");
+    let mut entries = variable.value.split(':');
+    entries
+        .any(is_elsewhere)
+        .then(|| container.official_fault(FaultKind::ClassPathInVariable, variable.place))
+}
+
 /// Finds `FLINK_CONF_FILE=...` in a command line for a shell that does not use the variable itself.
 pub(super) fn config_file_in_command(container: &FlinkContainer) -> Option<ContainerFault> {
     const NAME: &str = "FLINK_CONF_FILE";

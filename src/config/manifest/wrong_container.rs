@@ -111,13 +111,21 @@ pub(super) fn strategy_of_task_manager(all: &[ConfiguredContainer<'_>]) -> Optio
 pub(super) fn interval_without_client(all: &[ConfiguredContainer<'_>]) -> Option<ContainerFault> {
     let job_manager = only_job_manager(all)?;
     let is_session = job_manager.container.process.as_ref()?.role == Role::JobManager;
-    let entry = job_manager.config?.config.get(INTERVAL)?;
+    let task_managers = all.iter().copied().filter(|c| c.is_task_manager());
+    let (owner, entry) = std::iter::once(job_manager)
+        .chain(task_managers)
+        .find_map(|owner| Some((owner, owner.config?.config.get(INTERVAL)?)))?;
     if !is_session || !job_manager.container.is_service() || entry.key_span.is_empty() {
         return None;
     }
 
     let containers = all.iter().map(|configured| configured.container);
-    let clients: Vec<&FlinkContainer> = containers.filter(|c| submits_jobs(c)).collect();
+    let mut clients: Vec<&FlinkContainer> = containers.filter(|c| submits_jobs(c)).collect();
+    // Without a client, people use the web UI or a shell in the container of the JobManager.
+    if clients.is_empty() && owner.is_task_manager() {
+        clients.push(job_manager.container);
+    }
+
     let client = clients.first()?;
     let kind = FaultKind::ClientWithoutInterval {
         client: client.name.clone(),

@@ -19,6 +19,9 @@ const MOST_LEVELS: usize = 60;
 /// Functions that change their first argument.
 const CHANGING_FUNCTIONS: [&str; 3] = ["set", "merge", "mergeOverwrite"];
 
+/// The objects that only the root of a template has.
+const ROOT_OBJECTS: [&str; 3] = ["Chart", "Release", "Values"];
+
 /// The variable for a result that a template does not use.
 const UNUSED_VARIABLE: &str = "$_";
 
@@ -56,6 +59,10 @@ pub(super) struct Interpreter {
     includes_gap: bool,
     /// True if the current action runs only for its effect.
     discards_result: bool,
+    /// True if a function can have changed a map in a way that fctl does not follow.
+    changes_maps: bool,
+    /// The object of the root that a template has asked another value for: `Values`.
+    pub(super) lost_object: Option<&'static str>,
     /// The name that an `include` has asked for in vain.
     pub(super) undefined_template: Option<String>,
     /// The first map below `.Values` of which a template has read a key, although it does not
@@ -75,6 +82,8 @@ impl Interpreter {
             reads_blank: false,
             includes_gap: false,
             discards_result: false,
+            changes_maps: false,
+            lost_object: None,
             undefined_template: None,
             missing_map: None,
             failed_action: None,
@@ -186,7 +195,10 @@ impl Interpreter {
     }
 
     fn run_block(&mut self, block: &ControlBlock, dot: &Value, out: &mut Output) -> Option<()> {
-        let value = self.evaluate(&block.pipeline, dot)?;
+        let Some(value) = self.evaluate(&block.pipeline, dot) else {
+            self.failed_action = block.origin;
+            return None;
+        };
         if value.is_blank() && block.otherwise.is_empty() {
             out.add_gap();
         }
@@ -290,6 +302,8 @@ impl Interpreter {
     fn store(&mut self, function: &str, argument: &Term, result: &Value) -> Option<()> {
         // Templates usually need the result of a merge, but call `set` for its effect.
         let needs_effect = function == "set" || self.discards_result;
+        self.changes_maps |= !needs_effect && matches!(argument, Term::Fields(..));
+
         match argument {
             Term::Fields(name, fields) if fields.is_empty() && !name.is_empty() => {
                 let variable = self.variable(name)?;
@@ -340,6 +354,13 @@ impl Interpreter {
             name => self.variable(name)?.clone(),
         };
 
+        if !self.changes_maps
+            && let Some(object) = lost_object(&value, fields)
+        {
+            self.lost_object = Some(object);
+            return None;
+        }
+
         for (index, key) in fields.iter().enumerate() {
             let is_missing = matches!(value.data, ValueData::Nil) && index > 1;
             if is_missing && fields[0] == "Values" && self.missing_map.is_none() {
@@ -382,6 +403,22 @@ impl Interpreter {
         self.includes_gap |= !output.gaps.is_empty();
         Some(Value::traced(output.text))
     }
+}
+
+/// `Values` for `.Values.image`, if `value` is an item of `range` or another value that lacks it. Go
+/// reads nothing from nil, and does not fail there.
+fn lost_object(value: &Value, fields: &[String]) -> Option<&'static str> {
+    let [first, _, ..] = fields else {
+        return None;
+    };
+    let object = ROOT_OBJECTS.into_iter().find(|object| object == first)?;
+
+    let is_lost = match &value.data {
+        ValueData::Nil => false,
+        ValueData::Map(pairs) => !pairs.contains_key(object),
+        _ => true,
+    };
+    is_lost.then_some(object)
 }
 
 /// True if more than the variable and the argument of the current call refer to its map.

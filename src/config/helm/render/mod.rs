@@ -15,7 +15,7 @@ mod text_functions;
 mod to_yaml;
 mod value;
 
-pub use refusal::{ChartRefusal, RefusalCause};
+pub use refusal::ChartRefusal;
 pub use release::{
     ChartFiles, OUTER_CHART, OUTER_VALUES, RELEASE_VALUES, RenderedChart, RenderedTemplate,
 };

@@ -3,6 +3,7 @@
 use super::interpreter::{Interpreter, MissingMap, Output};
 use super::release::{ChartFiles, ParsedChart, RELEASE_NAME, starts_flink};
 use super::value::UNKNOWN_VALUE;
+use crate::config::manifest::ChartMistake;
 use crate::config::source::Span;
 use crate::config::yaml::document::{ABOVE_LIMITS, documents};
 use std::collections::HashSet;
@@ -14,24 +15,7 @@ pub struct ChartRefusal {
     pub file: usize,
     /// The place in that file.
     pub place: Span,
-    pub cause: RefusalCause,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum RefusalCause {
-    /// The template prints invalid YAML, for this reason.
-    InvalidYaml(String),
-    /// No file of the chart defines the template with this name.
-    UndefinedTemplate(String),
-    /// The template reads a key of this map, which the values lack: `flink.metrics`.
-    MissingValues(String),
-    /// The name of a field or a variable has a hyphen, which Go does not allow.
-    HyphenInName,
-    /// A hyphen at the start or end of an action has its blank on the wrong side, or none: `{{ end-}}`.
-    MisplacedHyphen,
-    /// No action declares the variable with this name, such as `$labels`. `None` for an argument,
-    /// which can be a password without quotes.
-    UndefinedVariable(Option<String>),
+    pub cause: ChartMistake,
 }
 
 impl ChartFiles<'_> {
@@ -63,7 +47,7 @@ impl ChartFiles<'_> {
             let missing_map = interpreter.missing_map.take();
             let mistake = match output {
                 Some(output) => invalid_yaml(&output, is_own),
-                None => undefined_template(&mut interpreter),
+                None => failure(&mut interpreter),
             };
             let Some((origin, cause)) = mistake else {
                 let (place, cause) = missing_values(template.text, missing_map?)?;
@@ -140,7 +124,7 @@ fn behind_raw_string(text: &str) -> Option<&str> {
 }
 
 /// A hyphen that Go refuses: `.Values.task-slots`, `$job-name`, `{{-if`.
-fn refused_hyphen(action: &Action<'_>) -> Option<(Span, RefusalCause)> {
+fn refused_hyphen(action: &Action<'_>) -> Option<(Span, ChartMistake)> {
     let has_hyphen = |word: &&str| {
         let name = word.split_once('-').map_or("", |(name, _)| name);
         name.starts_with(['.', '$']) && name.ends_with(|c: char| c.is_ascii_alphabetic())
@@ -150,7 +134,7 @@ fn refused_hyphen(action: &Action<'_>) -> Option<(Span, RefusalCause)> {
         .code()
         .flat_map(|code| code.split([' ', '\n', '(', ')', '|']));
     if let Some(name) = words.find(has_hyphen) {
-        return Some((action.place_of(name)?, RefusalCause::HyphenInName));
+        return Some((action.place_of(name)?, ChartMistake::HyphenInName));
     }
 
     let offset = match action.behind_comment {
@@ -160,12 +144,12 @@ fn refused_hyphen(action: &Action<'_>) -> Option<(Span, RefusalCause)> {
         _ => misplaced_hyphen(action.text),
     };
     let start = action.start + offset?;
-    Some((Span::new(start, start + 1), RefusalCause::MisplacedHyphen))
+    Some((Span::new(start, start + 1), ChartMistake::MisplacedHyphen))
 }
 
 /// The first variable that no action in front of it declares. Go checks this while it parses, so
 /// also in a block that is switched off.
-fn undefined_variable(template: &str) -> Option<(Span, RefusalCause)> {
+fn undefined_variable(template: &str) -> Option<(Span, ChartMistake)> {
     let mut declared = HashSet::from(["$"]);
     actions(template).find_map(|action| {
         let assignments = action.code().filter_map(|code| code.rsplit_once('='));
@@ -177,7 +161,7 @@ fn undefined_variable(template: &str) -> Option<(Span, RefusalCause)> {
             .find(|name| !declared.contains(name))?;
 
         let is_first = action.text.trim_start_matches(['-', ' ']).starts_with(name);
-        let cause = RefusalCause::UndefinedVariable(is_first.then(|| name.to_owned()));
+        let cause = ChartMistake::UndefinedVariable(is_first.then(|| name.to_owned()));
         Some((action.place_of(name)?, cause))
     })
 }
@@ -207,7 +191,7 @@ fn misplaced_hyphen(action: &str) -> Option<usize> {
 }
 
 /// The first place at which a template reads the key. `None` if only a helper does.
-fn missing_values(template: &str, map: MissingMap) -> Option<(Span, RefusalCause)> {
+fn missing_values(template: &str, map: MissingMap) -> Option<(Span, ChartMistake)> {
     let wanted = format!(".Values.{}.{}", map.path, map.key);
     let place = actions(template).find_map(|action| {
         let name = action
@@ -215,18 +199,23 @@ fn missing_values(template: &str, map: MissingMap) -> Option<(Span, RefusalCause
             .find_map(|code| code.matches(&wanted).next())?;
         action.place_of(name)
     })?;
-    Some((place, RefusalCause::MissingValues(map.path)))
+    Some((place, ChartMistake::MissingValues(map.path)))
 }
 
-fn undefined_template(interpreter: &mut Interpreter) -> Option<(Span, RefusalCause)> {
-    let name = interpreter.undefined_template.take()?;
+/// Why the interpreter has stopped. `None` if Helm may go on there.
+fn failure(interpreter: &mut Interpreter) -> Option<(Span, ChartMistake)> {
+    let lost = interpreter.lost_object.take().map(ChartMistake::LostObject);
+    let undefined = interpreter.undefined_template.take();
     let place = interpreter.failed_action.take()?;
-    Some((place, RefusalCause::UndefinedTemplate(name)))
+    Some((
+        place,
+        lost.or(undefined.map(ChartMistake::UndefinedTemplate))?,
+    ))
 }
 
 /// Where a template has written invalid YAML. `None` if a value that users fill in can be the cause.
 /// `is_own` is true for a place in the template.
-fn invalid_yaml(output: &Output, is_own: impl Fn(Span) -> bool) -> Option<(Span, RefusalCause)> {
+fn invalid_yaml(output: &Output, is_own: impl Fn(Span) -> bool) -> Option<(Span, ChartMistake)> {
     let text = output.text.as_str();
     let mut failures = documents(text).filter_map(|(span, read)| Some((span, read.err()?)));
     let (document, (reason, at)) = failures.next()?;
@@ -252,7 +241,7 @@ fn invalid_yaml(output: &Output, is_own: impl Fn(Span) -> bool) -> Option<(Span,
     }
 
     let origin = output.text.origins(Span::new(at, at)).next()?;
-    Some((origin, RefusalCause::InvalidYaml(reason)))
+    Some((origin, ChartMistake::InvalidYaml(reason)))
 }
 
 /// True if an unknown value begins at this place, between quotes. No text there can make the YAML valid.

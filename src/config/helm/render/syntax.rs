@@ -21,6 +21,8 @@ pub(super) enum TemplateNode {
 pub(super) struct ControlBlock {
     pub(super) kind: BlockKind,
     pub(super) pipeline: Pipeline,
+    /// The place of the action that opens the block. For `else if`, that of the first `if`.
+    pub(super) origin: Option<Span>,
     pub(super) body: Vec<TemplateNode>,
     pub(super) otherwise: Vec<TemplateNode>,
 }
@@ -84,10 +86,14 @@ impl<'a> Parser<'a> {
             }
 
             let mut tokens = self.action_tokens()?;
+            let written = self.text.as_str()[start..self.position].trim_end();
+            let place = Span::new(start, start + written.len());
+            let origin = self.text.origins(place).next();
+
             match tokens[..] {
                 [] => {}
                 ["else" | "end", ..] => return Some((nodes, tokens)),
-                ["if" | "with" | "range", ..] => nodes.push(self.block(&tokens, level)?),
+                ["if" | "with" | "range", ..] => nodes.push(self.block(&tokens, origin, level)?),
                 ["define", name] => {
                     let body = self.nodes_until_end(level)?;
                     self.definitions.insert(unquoted(name)?, Rc::new(body));
@@ -96,9 +102,6 @@ impl<'a> Parser<'a> {
                     if first == "template" {
                         tokens[0] = "include";
                     }
-                    let written = self.text.as_str()[start..self.position].trim_end();
-                    let place = Span::new(start, start + written.len());
-                    let origin = self.text.origins(place).next();
                     nodes.push(TemplateNode::Action(
                         pipeline(self.text, &tokens, 0)?,
                         origin,
@@ -113,7 +116,12 @@ impl<'a> Parser<'a> {
         (last_action == ["end"]).then_some(nodes)
     }
 
-    fn block(&mut self, tokens: &[&str], level: usize) -> Option<TemplateNode> {
+    fn block(
+        &mut self,
+        tokens: &[&str],
+        origin: Option<Span>,
+        level: usize,
+    ) -> Option<TemplateNode> {
         let kind = match *tokens.first()? {
             "if" => BlockKind::If,
             "with" => BlockKind::With,
@@ -124,13 +132,14 @@ impl<'a> Parser<'a> {
         let otherwise = match &last_action[..] {
             ["end"] => Vec::new(),
             ["else"] => self.nodes_until_end(level)?,
-            ["else", rest @ ..] => vec![self.block(rest, level + 1)?],
+            ["else", rest @ ..] => vec![self.block(rest, origin, level + 1)?],
             _ => return None,
         };
 
         Some(TemplateNode::Block(ControlBlock {
             kind,
             pipeline: pipeline(self.text, &tokens[1..], 0)?,
+            origin,
             body,
             otherwise,
         }))

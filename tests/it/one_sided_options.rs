@@ -1,0 +1,45 @@
+//! Options and variables of a compose file that do not reach the process that needs them (XF006).
+//! `tests/oracle/images.rs` and `tests/oracle/shipped.rs` show the effects with Flink itself.
+
+use crate::setup_faults::assert_finding;
+
+const INTERVAL: &str = "execution.checkpointing.interval: 1 min";
+
+/// A service with Flink's image, one further option and further variables.
+fn service(name: &str, command: &str, option: &str, variables: &str) -> String {
+    format!(
+        "  {name}: {{image: 'flink:1.20.1', command: '{command}', environment: \
+         {{FLINK_PROPERTIES: \"jobmanager.rpc.address: boss\\n{option}\", {variables}}}}}\n"
+    )
+}
+
+#[test]
+fn the_interval_of_a_task_manager_has_no_effect() {
+    let client = |option| service("client", "flink run -m boss:8081 /a.jar", option, "");
+
+    for (of_boss, other_service, expected) in [
+        ("", String::new(), "and boss lacks it"),
+        ("", client(""), "and client lacks it"),
+        ("", client(INTERVAL), ""),
+        (INTERVAL, String::new(), ""),
+    ] {
+        let boss = service("boss", "jobmanager", of_boss, "");
+        let worker = service("worker", "taskmanager", INTERVAL, "");
+        let text = format!("services:\n{boss}{worker}{other_service}");
+        assert_finding("XF006", &[("compose.yaml", &text)], expected);
+    }
+}
+
+#[test]
+fn no_script_reads_the_class_path_from_a_variable() {
+    for (value, expected) in [
+        ("/opt/flink/lib/*:/jars/*", "FLINK_CLASSPATH has no effect"),
+        ("/opt/flink/lib/*", ""),
+        ("${MORE}", ""),
+    ] {
+        let variable = format!("FLINK_CLASSPATH: '{value}'");
+        let boss = service("boss", "jobmanager", "", &variable);
+        let text = format!("services:\n{boss}");
+        assert_finding("XF006", &[("compose.yaml", &text)], expected);
+    }
+}
