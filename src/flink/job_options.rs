@@ -85,8 +85,8 @@ pub(super) fn option_faults(
 
     let faults = all.iter().take(MOST_OPTIONS).filter_map(|option| {
         let mistake = key_mistake(option, versions)
-            .or_else(|| is_of_cluster(option.key).then_some(OptionMistake::OfCluster))
-            .or_else(|| value_mistake(option, versions))?;
+            .or_else(|| value_mistake(option, versions))
+            .or_else(|| is_of_cluster(option.key).then_some(OptionMistake::OfCluster))?;
         if is_replaced(option, all, newest) {
             return None;
         }

@@ -20,7 +20,8 @@ writes itself, unless an empty value beside it can be the cause. It also reports
 project defines, if the chart has no dependencies, and a hyphen that Helm refuses: `.Values.task-slots`, `{{ end-}}`.
 Helm also refuses a variable that its template does not declare, such as `{{ $labels.pod }}` in an alert for Prometheus.
 It fails at `.Values.image`, `.Release.Name` and `.Chart.Name` where the dot is not the root: inside of `range` or `with`, and in a
-template that gets another argument. The rule reports the first such place for each of these three objects.
+template that gets another argument. The rule reports one place for each of these three objects, and fctl does not check the rest of
+such a template. Charts with dependencies, `merge`, `set` or two templates of one name are left out.
 
 Helm fails at `.Values.metrics.port` if the values have no `metrics`. This is a warning, because users can pass values of their
 own. The rule reports it only in a Git repository in which no file has that name as a key.
@@ -76,7 +77,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 format!(
                     "this action, or a template that it includes, reads `.{object}` from a value that lacks it: Helm refuses the chart"
                 ),
-                "`range` and `with` change the dot: write `$` for the root there; an included template knows only its argument, so give it the root",
+                "inside of `range` and `with`, write `$` for the root; otherwise check each `include` on the way, also in helpers: a template knows only its argument",
             ),
             FaultKind::RefusedChart(ChartMistake::MisplacedHyphen) => (
                 "the blanks around this hyphen are wrong: Helm refuses the chart".to_owned(),

@@ -42,7 +42,7 @@ reports the checkpoints of other jobs.
 
 The rule is silent if another program than Flink mounts the same volume or a directory above it (not the whole checkout), or if
 a script, a Makefile or a Dockerfile changes an owner or permissions and names the directory. Prometheus does not count as such a program.
-It is silent, too, if a page has `docker exec ... chown flink:flink`, or if a merged compose file can change the owner.
+It is silent, too, if a page has `docker exec ... chown flink:flink PATH`, or if a merged compose file can change the owner.
 If a comment names a script, and fctl sees neither a repository nor any script, the rule does not report directories of the host.
 It is also silent for a named volume in a file with `podman` in its name: Podman gives a new volume to the user of the container.
 

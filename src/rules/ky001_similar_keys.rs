@@ -38,6 +38,14 @@ const OPERATOR_INTERVAL: &str = "kubernetes.operator.periodic.checkpoint.interva
 
 const MANAGED_ROCKSDB: &str = "state.backend.rocksdb.memory.managed";
 
+/// The options whose value is the name of a mode.
+const WITH_NAMES: [[&str; 2]; 4] = [
+    [options::HA_MODE, options::HA_MODE_OLD],
+    [options::STRATEGY, options::STRATEGY_OLD],
+    options::CHECKPOINT_STORAGE,
+    options::STATE_BACKEND,
+];
+
 /// Reports keys with the same mistake in one finding, at the first of them.
 pub(super) fn report_similar_keys(
     subject: &Subject<'_>,
@@ -275,13 +283,6 @@ fn has_unfit_value(subject: &Subject<'_>, entry: &Entry, key: &str) -> bool {
 /// The type `String` takes any value. But `true` is no directory, and neither a number nor a path
 /// names a strategy.
 fn is_unfit_text(key: &str, value: &str) -> bool {
-    const WITH_NAMES: [[&str; 2]; 4] = [
-        [options::HA_MODE, options::HA_MODE_OLD],
-        [options::STRATEGY, options::STRATEGY_OLD],
-        options::CHECKPOINT_STORAGE,
-        options::STATE_BACKEND,
-    ];
-
     let takes_name = WITH_NAMES.as_flattened().contains(&key);
     let is_switch = parse_bool(value).is_some();
     is_switch || takes_name && (value.starts_with(char::is_numeric) || value.contains('/'))
@@ -324,11 +325,14 @@ fn ends_with_other_subject(subject: &Subject<'_>, key: &str, similar: SimilarKey
         Type::Integer | Type::Long => &["count", "millis", "ms", "num", "number"],
         Type::MemorySize => &["size"],
         Type::Enum => &["mode", "policy", "strategy", "type"],
-        Type::String if spec.key.to_lowercase().ends_with("dir") => &["path", "uri", "url"],
-        Type::String if spec.key.ends_with("host") || spec.key.ends_with("address") => {
-            &["address", "host", "ip", "name"]
+        Type::String if WITH_NAMES.as_flattened().contains(&spec.key) => {
+            &["class", "mode", "name", "type"]
         }
-        Type::String => &["class", "mode", "name", "path", "type"],
+        Type::String if spec.key.ends_with("port") => &["number", "range"],
+        Type::String => &[
+            "address", "file", "host", "hostname", "hosts", "location", "name", "path", "servers",
+            "uri", "url",
+        ],
         Type::Double | Type::Float | Type::Map => &[],
     };
     !words_for_type.contains(&word) && !["default", "value"].contains(&word)

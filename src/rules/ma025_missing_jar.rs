@@ -22,7 +22,7 @@ Compose files, and the repository around them:
   table on S3.
   If the connector for JDBC comes in parts, a job needs both `core` and the part for its database. Hadoop's client needs both
   `hadoop-client-api` and `hadoop-client-runtime`; the jar `hadoop-client` has no classes.
-  If the repository has only one cluster, a `.sql` file also counts if it calls Kafka by the name of a service.
+  If the repository has only one cluster, a job also counts if it calls Kafka by the name of a service.
   The rule is silent if the containers can get a directory of jars, or a jar whose contents fctl does not know. A directory below `lib` that
   nothing creates counts as empty. A file that another service gets, too, only counts if Flink alone gets it by its name.
 - A job for Kafka or CDC has a table with the connector `jdbc` for ClickHouse. The repository downloads `flink-connector-jdbc` 3, and

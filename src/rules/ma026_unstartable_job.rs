@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 The jobs that a service of a compose file submits in its command, its Dockerfile or its script, and those that a script or
-a page beside the file submits with `docker exec`, also behind `$(docker ps -qf name=SERVICE)`. In a page, the first command after
+a page beside the file submits with `docker exec`, also behind `$(docker ps -qf name=SERVICE)`. In a page, the line after
 `docker exec -it CONTAINER bash` counts, too:
 
 - A job for PyFlink needs the program `python`. Flink's images have no Python, and the package `python3` only brings

@@ -29,7 +29,8 @@ several projects, such as makeplane/plane, report that it now demands a login fo
 
 fctl asks no registry. The rule is silent for placeholders, and if the project can replace or build the image. For Kafka, ZooKeeper and
 MinIO, a merged compose file only counts if it changes the image of that service, or can turn the service off. The default in
-`${NAME:-image}` counts unless a script, a page or `.env` gives the variable another value.
+`${NAME:-image}` counts unless a script, a page or `.env` gives the variable another value. A service with `profiles` only counts if
+the JobManager has profiles, and the service has all of them.
 
 ## Why it matters
 The API server accepts the object, so `kubectl apply` succeeds. No container starts. A compose file with a local

@@ -21,8 +21,8 @@ The other services of a compose file that starts Flink:
 - `postgres` has the tag `latest`, `alpine`, or 18 and later, a volume at `/var/lib/postgresql/data`, and no `PGDATA`.
 
 The fact about PostgreSQL comes from the start script of its image, and the others from public bug reports.
-fctl asks no registry. The rule leaves out services with `build`, `extends` or `pull_policy`, those that
-`profiles` do not start together with the JobManager, and files that another compose file can override.
+fctl asks no registry. The rule leaves out services with `build`, `extends` or `pull_policy`, and files that another compose file can
+override. A service with `profiles` only counts if the JobManager has profiles, and the service has all of them.
 
 ## Why it matters
 The file still works for its author, who has the old images. For the next user, the jobs have no Kafka, database or bucket.

@@ -30,7 +30,7 @@ pub(super) static RULE: Rule = Rule {
   `TASK_MANAGER_HEAP_SIZE`, `HIGH_AVAILABILITY`, or `taskmanager.numberOfTaskSlots` as a variable of its own.
 - A service that lists `FLINK_PROPERTIES` several times. Docker Compose keeps only the last.
 - `-Xmx` in `JAVA_OPTS`, which no script reads, or in `JVM_ARGS`, behind which the scripts add their own `-Xmx`.
-- `FLINK_CLASSPATH` with a path outside of `/opt/flink/lib`.
+- `FLINK_CLASSPATH` with jars outside of Flink's `lib`, `plugins` and `usrlib`.
 - A restart strategy that only the TaskManagers of a compose file have.
 - Options for TaskManagers that only the JobManager of a compose file has: the number of slots, `jobmanager.rpc.port`, and
   `s3.endpoint` if checkpoints go to S3. Each container has its own configuration.
@@ -38,7 +38,7 @@ pub(super) static RULE: Rule = Rule {
   own interval has no effect. Tried with Flink 1.12 and 2.3.
 - `execution.checkpointing.interval` of a session cluster, if the services that submit jobs lack it, and no job or script of
   the repository turns checkpoints on. A job takes this option from its client. Tried with Flink 1.12 and 2.3.
-  If only TaskManagers have the option and no service submits jobs, the JobManager counts as the client.
+  If only TaskManagers have the option and no service submits jobs, each other container counts as a client.
 
 A variable that only repeats what the mounted file sets is not reported.
 

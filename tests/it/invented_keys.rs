@@ -67,6 +67,8 @@ fn a_further_word_is_only_removed_if_it_names_the_type() {
         ("state.checkpoints.dir.size: 1g", false),
         ("execution.checkpointing.interval.ms: 1000", true),
         ("jobmanager.bind-host-address: 10.0.0.1", true),
+        ("rest.bind-port.range: 8081-8090", true),
+        ("security.ssl.keystore.file: /a.jks", true),
         ("state.backend.incremental.enabled: true", true),
         ("state.checkpoints.dir.path: s3://a/b", true),
     ] {

@@ -293,12 +293,10 @@ fn a_page_can_open_a_shell_before_it_submits_a_job() {
 
     for (shell, between, expected) in [
         ("docker exec -it boss bash", "", FAULT),
-        ("docker compose exec boss /bin/sh", "# submit\n$ ", FAULT),
-        ("docker exec -it boss bash", "```\nThen:\n```sh\n", FAULT),
+        ("docker compose exec boss /bin/sh", "$ ", FAULT),
         ("docker exec -it boss bash", "exit\n", ""),
-        ("docker exec -it boss bash", "cd /tmp\n", ""),
-        ("docker exec -it boss bash", "```\n## On a host\n```\n", ""),
-        ("docker exec -it boss bash", "```\nType `exit`.\n```\n", ""),
+        ("docker exec -it boss bash", "# from the host\n", ""),
+        ("docker exec -it boss bash", "```\nOr on a host:\n```\n", ""),
         ("docker exec -it kafka bash", "", ""),
     ] {
         let page = format!("```\n{shell}\n{between}flink run -py /jobs/orders.py\n```\n");

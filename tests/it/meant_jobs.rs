@@ -153,3 +153,32 @@ fn a_table_that_calls_a_service_is_meant_for_the_cluster() {
         assert_finding("MA025", &files, expected);
     }
 }
+
+#[test]
+fn a_python_job_that_calls_a_service_is_meant_for_the_cluster() {
+    const FAULT: &str = "a.py uses the connector kafka";
+    let text = cluster("") + "  broker: {image: own/kafka}\n";
+
+    for (source, expected) in [
+        (
+            "KafkaSource.builder().set_bootstrap_servers('broker:9092')",
+            FAULT,
+        ),
+        (
+            "FlinkKafkaConsumer('a', b, {\"bootstrap.servers\": \"broker:9092\"})",
+            FAULT,
+        ),
+        (
+            "KafkaSource.builder().set_bootstrap_servers('localhost:9092')",
+            "",
+        ),
+        ("KafkaSource.builder().set_bootstrap_servers(broker)", ""),
+    ] {
+        let job = format!("from pyflink.datastream.connectors.kafka import *\nsource = {source}\n");
+        assert_finding(
+            "MA025",
+            &[("compose.yaml", &text), ("jobs/a.py", &job)],
+            expected,
+        );
+    }
+}

@@ -21,6 +21,7 @@ fn the_interval_of_a_task_manager_has_no_effect() {
         ("", String::new(), "and boss lacks it"),
         ("", client(""), "and client lacks it"),
         ("", client(INTERVAL), ""),
+        ("", service("shell", "sleep infinity", INTERVAL, ""), ""),
         (INTERVAL, String::new(), ""),
     ] {
         let boss = service("boss", "jobmanager", of_boss, "");
@@ -31,10 +32,28 @@ fn the_interval_of_a_task_manager_has_no_effect() {
 }
 
 #[test]
+fn a_task_manager_can_be_the_client_or_turn_checkpoints_off() {
+    for (option, script) in [
+        (INTERVAL, "docker exec worker flink run -m boss:8081 /a.jar"),
+        ("execution.checkpointing.interval: 0", ""),
+    ] {
+        let boss = service("boss", "jobmanager", "", "");
+        let worker = service("worker", "taskmanager", option, "");
+        let text = format!("services:\n{boss}{worker}");
+        assert_finding("XF006", &[("compose.yaml", &text), ("run.sh", script)], "");
+    }
+}
+
+#[test]
 fn no_script_reads_the_class_path_from_a_variable() {
     for (value, expected) in [
         ("/opt/flink/lib/*:/jars/*", "FLINK_CLASSPATH has no effect"),
         ("/opt/flink/lib/*", ""),
+        (
+            "/opt/flink/lib-extra/a.jar",
+            "FLINK_CLASSPATH has no effect",
+        ),
+        ("/opt/flink/usrlib/*:/etc/hadoop", ""),
         ("${MORE}", ""),
     ] {
         let variable = format!("FLINK_CLASSPATH: '{value}'");

@@ -261,5 +261,5 @@ fn a_page_gives_a_named_volume_to_flink() {
     let check = |text| in_compose("CP011", &compose, &[("README.md", text)]);
 
     assert_eq!(check("docker exec boss chown flink:flink /data"), NONE);
-    assert_eq!(check("docker exec db chown pg /pg"), ["warning"]);
+    assert_eq!(check("docker exec boss chown flink:flink /a"), ["warning"]);
 }

@@ -11,9 +11,9 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /**
  * Starts a cluster on loopback that retains two checkpoints, and submits a job that asks for four. It is compiled against the Flink
- * that it runs with: `java -cp JARS Retains.java STATE_BACKEND`.
+ * that it runs with: `java -cp JARS Retains.java KEY=VALUE...`. The arguments are the job's options for its storage.
  *
- * <p>Standard output: `retained=` and the number of checkpoints that the cancelled job leaves in the working directory.
+ * <p>Standard output: `retained=` and the number of checkpoints that the cancelled job leaves in the directory `checkpoints`.
  */
 public final class Retains {
     private static final String RETAINED = "state.checkpoints.num-retained";
@@ -26,11 +26,10 @@ public final class Retains {
         options.setString("rest.bind-port", "0");
         options.setString(RETAINED, "2");
 
-        Path directory = Path.of("checkpoints").toAbsolutePath();
         MiniCluster cluster = new MiniCluster(new MiniClusterConfiguration.Builder().setConfiguration(options).build());
         try {
             cluster.start();
-            JobID id = submit(cluster.getRestAddress().get(), args[0], directory);
+            JobID id = submit(cluster.getRestAddress().get(), args);
             while (cluster.getJobStatus(id).get() != JobStatus.RUNNING || completedCheckpoints(cluster, id) < 8) {
                 Thread.sleep(50);
             }
@@ -40,7 +39,7 @@ public final class Retains {
             cluster.close();
         }
 
-        try (Stream<Path> files = Files.walk(directory)) {
+        try (Stream<Path> files = Files.walk(Path.of("checkpoints"))) {
             System.out.println("retained=" + files.filter(file -> file.endsWith("_metadata")).count());
         }
         System.exit(0);
@@ -50,7 +49,7 @@ public final class Retains {
         return cluster.getExecutionGraph(id).get().getCheckpointStatsSnapshot().getCounts().getNumberOfCompletedCheckpoints();
     }
 
-    private static JobID submit(URI rest, String backend, Path directory) throws Exception {
+    private static JobID submit(URI rest, String[] storage) throws Exception {
         Configuration options = new Configuration();
         options.setString("execution.target", "remote");
         options.setString("parallelism.default", "1");
@@ -58,9 +57,11 @@ public final class Retains {
         options.setString("rest.port", String.valueOf(rest.getPort()));
         options.setString("execution.checkpointing.interval", "200 ms");
         options.setString("execution.checkpointing.externalized-checkpoint-retention", "RETAIN_ON_CANCELLATION");
-        options.setString("state.backend", backend);
-        options.setString("state.checkpoints.dir", directory.toUri().toString());
         options.setString(RETAINED, "4");
+        for (String option : storage) {
+            String[] parts = option.split("=", 2);
+            options.setString(parts[0], parts[1]);
+        }
 
         StreamExecutionEnvironment job = new StreamExecutionEnvironment(options);
         job.fromSequence(0, Long.MAX_VALUE).countWindowAll(Long.MAX_VALUE).sum(0).print();

@@ -51,14 +51,16 @@ fn a_job_needs_its_jars_and_hadoop() {
 fn a_session_cluster_decides_how_many_checkpoints_remain() {
     for (version, backend) in [("1.12.5", "filesystem"), ("2.3.0", "hashmap")] {
         let directory = crate::scratch();
+        let path = directory.path().display();
         let output = java_for_job(&class_path(version), directory.path())
             // The REST server cannot take uploads into a relative directory.
-            .arg(format!("-Djava.io.tmpdir={}", directory.path().display()))
+            .arg(format!("-Djava.io.tmpdir={path}"))
             .arg(concat!(
                 env!("CARGO_MANIFEST_DIR"),
                 "/tests/oracle/Retains.java"
             ))
-            .arg(backend)
+            .arg(format!("state.backend={backend}"))
+            .arg(format!("state.checkpoints.dir=file://{path}/checkpoints"))
             .output()
             .expect("java");
 

@@ -41,7 +41,7 @@ use super::second_planner::second_planner;
 use super::service_directories::{belongs_to_root, is_for_podman};
 use super::service_file::ServiceFile;
 use super::start_directories::may_move_tmp;
-use super::submitted_jobs::{client_in_other_file, submission_fault};
+use super::submitted_jobs::{client_in_other_file, submission_fault, submits_in_task_manager};
 use super::unbuilt_image::{is_unbuilt, may_ask_for_build};
 use super::unequal_services::unequal_task_manager;
 use super::unstartable_script::unstartable_script;
@@ -383,6 +383,7 @@ fn may_give_interval(file: &ConfigFile, path: &Path) -> bool {
     let has_sql = read_text(path).is_none_or(|text| text.contains(&format!("'{INTERVAL}'")));
 
     has_sql
+        || submits_in_task_manager(path, &file.bounds)
         || !JobCode::around(file).has_interval_only_in(is_unread)
         || any_file_around(path, &file.bounds, can_give_it, |text| {
             text.contains(INTERVAL)

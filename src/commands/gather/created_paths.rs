@@ -36,16 +36,22 @@ pub(super) fn is_created_by_docker(path: &Path, directory: &str, bounds: &Bounds
 
     !exists
         && !any_file_around(path, bounds, |o| o == path || is_script(o), changes_owner)
-        && !is_given_to_flink(path, bounds)
+        && !is_given_to_flink(path, bounds, |_| true)
         && !names_unseen_script(path, bounds)
 }
 
 /// True if a script or a page around a compose file gives a directory to Flink's user with
-/// `docker exec`.
-pub(super) fn is_given_to_flink(path: &Path, bounds: &Bounds) -> bool {
+/// `docker exec`, in a line that `is_meant` accepts.
+pub(super) fn is_given_to_flink(
+    path: &Path,
+    bounds: &Bounds,
+    is_meant: impl Fn(&str) -> bool,
+) -> bool {
     let is_program = |other: &Path| is_script(other) || other.extension() == Some("py".as_ref());
     any_file_around(path, bounds, is_program, |text| {
-        let mut lines = text.lines().filter(|line| has_word(line, "chown"));
+        let mut lines = text
+            .lines()
+            .filter(|line| has_word(line, "chown") && is_meant(line));
         lines.any(|line| has_word(line, "exec") && contains_any(line, &["flink:", "9999"]))
     })
 }

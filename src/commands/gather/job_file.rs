@@ -117,7 +117,7 @@ fn completes_table(file: &ConfigFile, names: &HashSet<&str>) -> bool {
         // "Like" is also a word of prose, so the name must follow it.
         let lower = line.to_ascii_lowercase();
         let mut copied = lower.match_indices("like ");
-        contains_any(&lower, &["/*+", "alter table "])
+        contains_any(&lower, &["/*+", "alter table ", "like `"])
             || copied.any(|(at, _)| {
                 line[at..]
                     .split_whitespace()

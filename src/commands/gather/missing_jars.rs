@@ -22,6 +22,13 @@ use crate::io::ConfigFile;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+/// What stands in front of the address of Kafka, in SQL and in Python.
+const KAFKA_SETTINGS: [&str; 3] = [
+    "bootstrap.servers'",
+    "bootstrap.servers\"",
+    "set_bootstrap_servers(",
+];
+
 /// `file` is the compose file, and `place` the image of its first service with Flink.
 pub(super) fn missing_jar(file: &ConfigFile, place: Span) -> Option<ContainerFault> {
     let path = &file.bounds.real_path(file.file.as_deref()?)?;
@@ -268,20 +275,28 @@ fn submitted_unmet_needs(
     })
 }
 
-/// True for a file with SQL that calls one of the `others` as its Kafka. False if one of these
-/// services can run the file with jars of its own.
+/// True for a job that calls one of the `others` as its Kafka. False if one of these services can
+/// run the job with jars of its own.
 fn calls_kafka_service(job: &Path, others: &[&DescribedContainer]) -> bool {
     let may_run_job = |service: &&DescribedContainer| {
         contains_any(&service.service, &["client", "flink", "gateway", "sql-"])
             || service.host_paths.iter().any(|path| job.starts_with(path))
     };
-    if !has_extension(job, &["sql"]) || others.iter().any(may_run_job) {
+    if others.iter().any(may_run_job) {
         return false;
     }
 
-    let sql = without_comments(&read_text(job).unwrap_or_default());
-    let values = sql.split("'properties.bootstrap.servers'").skip(1);
-    let mut hosts = values.filter_map(|rest| rest.split('\'').nth(1)?.split(':').next());
+    let code = without_comments(&read_text(job).unwrap_or_default());
+    let values = KAFKA_SETTINGS
+        .iter()
+        .flat_map(|setting| code.split(setting).skip(1));
+    let mut hosts = values.filter_map(|rest| {
+        let value = rest.trim_start_matches([' ', '\n', '\r', '\t', ',', ':', '=']);
+        value
+            .strip_prefix(['"', '\''])?
+            .split([':', '"', '\''])
+            .next()
+    });
     hosts.any(|host| others.iter().any(|service| service.service == host))
 }
 

@@ -45,7 +45,12 @@ fn read_faults(directory: &Path, template: &ConfigFile) -> Option<ChartFaults> {
     for ChartRefusal { file, place, cause } in chart.for_renderer().refusals() {
         // Most templates share their helpers and values, so such a mistake is only reported once.
         let is_reported = match &cause {
-            ChartMistake::LostObject(_) => shared.insert(cause.clone()),
+            // Another chart can turn this one off, or define its helpers in another way.
+            ChartMistake::LostObject(_) => {
+                shared.insert(cause.clone())
+                    && !uses_other_charts(directory)
+                    && !is_subchart(directory)
+            }
             ChartMistake::MissingValues(path) => {
                 shared.insert(cause.clone()) && !may_get_values(directory, template, path)
             }

@@ -144,7 +144,7 @@ pub(super) fn belongs_to_root(compose_file: &Path, volume: &str, bounds: &Bounds
     let is_new = if is_host_directory(volume) {
         is_created_by_docker(compose_file, volume, bounds)
     } else {
-        !is_for_podman(compose_file) && !is_given_to_flink(compose_file, bounds)
+        !is_for_podman(compose_file) && !is_volume_given_to_flink(compose_file, volume, bounds)
     };
 
     let is_other_yaml = |other: &Path| other != compose_file && is_yaml(other);
@@ -156,6 +156,21 @@ pub(super) fn belongs_to_root(compose_file: &Path, volume: &str, bounds: &Bounds
     is_new
         && !(any_file_around(compose_file, bounds, is_other_yaml, changes_owner)
             && may_get_more_services(compose_file, bounds))
+}
+
+/// True if a `chown` behind `docker exec` names a place at which the named volume is mounted.
+fn is_volume_given_to_flink(compose_file: &Path, volume: &str, bounds: &Bounds) -> bool {
+    let services = services_of(compose_file, bounds);
+    let mounts = services.iter().flat_map(|service| &service.volumes);
+    let targets: Vec<&Path> = mounts
+        .filter(|mount| mount.source == volume)
+        .map(|mount| Path::new(&mount.target))
+        .collect();
+
+    is_given_to_flink(compose_file, bounds, |line| {
+        let mut words = line.split([' ', '"', '\'', '`', ';']);
+        words.any(|word| targets.contains(&Path::new(word)))
+    })
 }
 
 /// True for `podman-compose.yml`. Podman gives a new named volume to the user of the container (see

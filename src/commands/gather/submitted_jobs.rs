@@ -3,7 +3,7 @@
 use super::cache::Cache;
 use super::client_gateway::unreached_gateway;
 use super::container_shell::with_shells_joined;
-use super::containers::{DescribedContainer, read_text};
+use super::containers::{DescribedContainer, read_text, services_of};
 use super::exercise::{is_page, may_be_exercise};
 use super::files_around::{
     any_file_around, files_around, is_script, is_yaml, may_replace_flink_image,
@@ -342,6 +342,21 @@ pub(super) fn has_other_cluster_around(compose_file: &Path, bounds: &Bounds) -> 
     let is_other = |path: &Path| path != compose_file && is_yaml(path);
     let has_cluster = |text: &str| text.contains("services:") && text.contains("jobmanager");
     any_file_around(compose_file, bounds, is_other, has_cluster)
+}
+
+/// True if a script or a page calls a client in the container of a TaskManager, which then gives its
+/// options to the job.
+pub(super) fn submits_in_task_manager(compose_file: &Path, bounds: &Bounds) -> bool {
+    let services = services_of(compose_file, bounds);
+    let task_managers = services
+        .iter()
+        .filter(|service| service.starts_task_manager());
+    let names: Vec<String> = task_managers
+        .flat_map(|service| service.host_names.clone())
+        .collect();
+    any_file_around(compose_file, bounds, is_script, |text| {
+        !SubmitCommand::behind_exec(text, &names).is_empty()
+    })
 }
 
 /// The scripts and pages around a compose file, each with its first lines that have `exec`. Empty if they can

@@ -285,10 +285,13 @@ pub(super) fn started_with_flink(services: Part<'_>) -> impl Iterator<Item = Par
         let profiles = list(service, "profiles");
         profiles.filter_map(Part::text).collect()
     };
-    let job_manager = optional(services).find(|(name, _)| {
+    let is_job_manager = |(name, _): &(Part<'_>, Part<'_>)| {
         let name = name.text().unwrap_or("");
         name.replace(['-', '_'], "").contains("jobmanager")
-    });
+    };
+    let job_manager = active(services)
+        .chain(optional(services))
+        .find(is_job_manager);
     let wanted = job_manager.map_or_else(Vec::new, |(_, service)| profiles_of(service));
 
     let with_profiles = optional(services).filter(move |(_, service)| {

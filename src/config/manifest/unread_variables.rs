@@ -175,14 +175,22 @@ pub(super) fn heap_in_variable(container: &FlinkContainer) -> Option<ContainerFa
     })
 }
 
-/// Finds `FLINK_CLASSPATH` with other places than `lib`, which is on the class path anyway.
+/// Finds `FLINK_CLASSPATH` with jars outside of the directories that Flink reads anyway.
 pub(super) fn class_path_in_variable(container: &FlinkContainer) -> Option<ContainerFault> {
     if container.process.is_none() || !container.may_be_official() {
         return None;
     }
 
     let variable = container.variable("FLINK_CLASSPATH")?;
-    let is_elsewhere = |entry: &str| entry.starts_with('/') && !entry.starts_with("/opt/flink/lib");
+    let is_elsewhere = |entry: &str| {
+        let directory = entry
+            .strip_prefix("/opt/flink/")
+            .and_then(|rest| rest.split('/').next());
+        let names_jars = entry.ends_with('*') || entry.ends_with(".jar");
+        entry.starts_with('/')
+            && names_jars
+            && !matches!(directory, Some("lib" | "plugins" | "usrlib"))
+    };
     let mut entries = variable.value.split(':');
     entries
         .any(is_elsewhere)

@@ -115,15 +115,18 @@ pub(super) fn interval_without_client(all: &[ConfiguredContainer<'_>]) -> Option
     let (owner, entry) = std::iter::once(job_manager)
         .chain(task_managers)
         .find_map(|owner| Some((owner, owner.config?.config.get(INTERVAL)?)))?;
-    if !is_session || !job_manager.container.is_service() || entry.key_span.is_empty() {
+    let is_off = entry.text().trim_end_matches(char::is_alphabetic).trim() == "0";
+    if !is_session || !job_manager.container.is_service() || entry.key_span.is_empty() || is_off {
         return None;
     }
 
     let containers = all.iter().map(|configured| configured.container);
     let mut clients: Vec<&FlinkContainer> = containers.filter(|c| submits_jobs(c)).collect();
-    // Without a client, people use the web UI or a shell in the container of the JobManager.
+    // Without a known client, people use the web UI or a shell in any other container.
     if clients.is_empty() && owner.is_task_manager() {
         clients.push(job_manager.container);
+        let others = all.iter().filter(|c| !c.is_task_manager());
+        clients.extend(others.map(|other| other.container));
     }
 
     let client = clients.first()?;

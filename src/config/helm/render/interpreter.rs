@@ -59,8 +59,8 @@ pub(super) struct Interpreter {
     includes_gap: bool,
     /// True if the current action runs only for its effect.
     discards_result: bool,
-    /// True if a function can have changed a map in a way that fctl does not follow.
-    changes_maps: bool,
+    /// True to stop at a [`Self::lost_object`], and not to go on as if it were empty.
+    pub(super) checks_objects: bool,
     /// The object of the root that a template has asked another value for: `Values`.
     pub(super) lost_object: Option<&'static str>,
     /// The name that an `include` has asked for in vain.
@@ -82,7 +82,7 @@ impl Interpreter {
             reads_blank: false,
             includes_gap: false,
             discards_result: false,
-            changes_maps: false,
+            checks_objects: false,
             lost_object: None,
             undefined_template: None,
             missing_map: None,
@@ -302,8 +302,6 @@ impl Interpreter {
     fn store(&mut self, function: &str, argument: &Term, result: &Value) -> Option<()> {
         // Templates usually need the result of a merge, but call `set` for its effect.
         let needs_effect = function == "set" || self.discards_result;
-        self.changes_maps |= !needs_effect && matches!(argument, Term::Fields(..));
-
         match argument {
             Term::Fields(name, fields) if fields.is_empty() && !name.is_empty() => {
                 let variable = self.variable(name)?;
@@ -354,7 +352,7 @@ impl Interpreter {
             name => self.variable(name)?.clone(),
         };
 
-        if !self.changes_maps
+        if self.checks_objects
             && let Some(object) = lost_object(&value, fields)
         {
             self.lost_object = Some(object);

@@ -8,6 +8,7 @@
 
 mod functions;
 mod interpreter;
+mod known_contexts;
 mod refusal;
 mod release;
 mod syntax;

@@ -29,7 +29,7 @@ impl ChartFiles<'_> {
             return Vec::new();
         };
 
-        let mut interpreter = Interpreter::new(chart.definitions.clone());
+        let mut interpreter = chart.interpreter();
         let refusals = chart.templates.iter().filter_map(|template| {
             let is_own = |origin| {
                 self.joined

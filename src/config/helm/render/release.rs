@@ -1,6 +1,7 @@
 //! Renders all templates of a chart.
 
 use super::interpreter::Interpreter;
+use super::known_contexts::has_known_contexts;
 use super::syntax::{BlockKind, Definitions, TemplateNode, Term, parse};
 use super::value::{MOST_NODES, Map, Value, ValueData, ValuesReader};
 use crate::config::helm::inline_values::dependency_keys;
@@ -239,7 +240,8 @@ pub(super) struct ParsedChart<'a> {
     /// `.Files`
     other_files: Value,
     pub(super) templates: Vec<Template<'a>>,
-    pub(super) definitions: Definitions,
+    definitions: Definitions,
+    has_known_contexts: bool,
 }
 
 impl<'a> ParsedChart<'a> {
@@ -297,7 +299,14 @@ impl<'a> ParsedChart<'a> {
             other_files: Value::map(other_files)?,
             templates,
             definitions,
+            has_known_contexts: has_known_contexts(&files.joined.text),
         })
+    }
+
+    pub(super) fn interpreter(&self) -> Interpreter {
+        let mut interpreter = Interpreter::new(self.definitions.clone());
+        interpreter.checks_objects = self.has_known_contexts;
+        interpreter
     }
 
     /// Sets the values to true that turn whole templates of Flink on: `{{ if .Values.enabled }}`.
@@ -315,7 +324,7 @@ impl<'a> ParsedChart<'a> {
     }
 
     fn render(&self, release_name: &str, namespace: &str) -> Option<RenderedChart> {
-        let mut interpreter = Interpreter::new(self.definitions.clone());
+        let mut interpreter = self.interpreter();
         let mut chart = RenderedChart::default();
 
         for template in &self.templates {

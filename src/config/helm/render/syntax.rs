@@ -21,7 +21,7 @@ pub(super) enum TemplateNode {
 pub(super) struct ControlBlock {
     pub(super) kind: BlockKind,
     pub(super) pipeline: Pipeline,
-    /// The place of the action that opens the block. For `else if`, that of the first `if`.
+    /// The place of the action that opens the block. `None` for `else if`.
     pub(super) origin: Option<Span>,
     pub(super) body: Vec<TemplateNode>,
     pub(super) otherwise: Vec<TemplateNode>,
@@ -132,7 +132,7 @@ impl<'a> Parser<'a> {
         let otherwise = match &last_action[..] {
             ["end"] => Vec::new(),
             ["else"] => self.nodes_until_end(level)?,
-            ["else", rest @ ..] => vec![self.block(rest, origin, level + 1)?],
+            ["else", rest @ ..] => vec![self.block(rest, None, level + 1)?],
             _ => return None,
         };
 
