@@ -45,6 +45,18 @@ fn a_task_manager_can_be_the_client_or_turn_checkpoints_off() {
 }
 
 #[test]
+fn a_built_client_can_have_the_interval() {
+    let boss = service("boss", "jobmanager", "", "");
+    let worker = service("worker", "taskmanager", INTERVAL, "");
+    let client = format!("  sql: {{build: ., environment: {{FLINK_PROPERTIES: '{INTERVAL}'}}}}\n");
+    let text = format!("services:\n{boss}{worker}{client}");
+
+    let dockerfile = "FROM flink:1.20.1\nCMD [\"bin/sql-client.sh\"]\n";
+    let files = [("compose.yaml", &*text), ("Dockerfile", dockerfile)];
+    assert_finding("XF006", &files, "");
+}
+
+#[test]
 fn no_script_reads_the_class_path_from_a_variable() {
     for (value, expected) in [
         ("/opt/flink/lib/*:/jars/*", "FLINK_CLASSPATH has no effect"),

@@ -448,6 +448,7 @@ fn only_the_root_has_the_values() {
         "{{ include \"name\" (merge (dict \"a\" 1) .) }}",
         "{{ include \"name\" (dict \"Chart\" .Chart) }}",
         "{{ template \"name\" }}",
+        "{{ $c := dict }}{{ range $c = list $ }}{{ end }}{{ $c.Values.a }}",
         "{{ range .Values.jobs }}{{ $all := merge (default dict .) $ }}{{ .Values.a }}{{ end }}",
     ] {
         assert_eq!(in_comment(actions), NONE, "{actions}");

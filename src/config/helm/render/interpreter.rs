@@ -240,8 +240,10 @@ impl Interpreter {
         let variable_count = self.variables.len();
         for (key, item) in pairs {
             // A single variable gets the item.
-            let names = block.pipeline.variables.iter().rev().cloned();
-            self.variables.extend(names.zip([item.clone(), key]));
+            let names = block.pipeline.variables.iter().rev();
+            for (name, value) in names.zip([item.clone(), key]) {
+                self.assign(name, value, &block.pipeline)?;
+            }
             self.run(&block.body, &item, out)?;
             self.variables.truncate(variable_count);
         }
