@@ -3,11 +3,12 @@
 use crate::damage_hdfs::graph;
 use crate::fctl::{Run, run_with};
 use crate::hdfs::OWNER;
-use crate::machine::Dir;
+use crate::machine::{Dir, wait};
 use crate::store::Store;
 use crate::takeover::Takeover;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 /// Runs `fctl recovery ...` against the store as its owner.
 pub(crate) fn recovery(store: &Store, state: &Dir, args: &[&str]) -> Run {
@@ -41,11 +42,15 @@ pub(crate) struct Repaired {
     pub(crate) backup: String,
 }
 
-/// Takes the broken pointers away. The leader is dead, but its session may not have expired.
+/// Removes the broken pointers after the leader has crashed.
 pub(crate) fn repair(store: &Store, state: &Dir) -> Repaired {
-    let args = [
-        "repair", "--deep", "--apply", "--yes", "--force", "/orders", "--format", "json",
-    ];
+    // The session's locks end with it. If that happens during the repair, fctl changes nothing.
+    wait("the end of the session", Duration::from_secs(60), || {
+        let plan = recovery(store, state, &["repair", "--deep", "--format", "json"]).json();
+        (plan["data"]["leader"] == false).then_some(())
+    });
+
+    let args = ["repair", "--deep", "--apply", "--yes", "--format", "json"];
     let report = recovery(store, state, &args).exits(0).json();
     let data = &report["data"];
     assert_eq!(
