@@ -174,6 +174,11 @@ fn actions_print_what_helm_prints() {
         ),
         ("{{ pluck \"x\" dict .Values.map | first }}", "1"),
         ("{{ or .Values.none (index .Values.names 1) }}", "b"),
+        ("{{ (merge (dict \"x\" false) .Values.map).x }}", "1"),
+        ("{{ semverCompare \">=1.19\" \"1.20.1-java17\" }}", "false"),
+        ("{{ eq (toString .Values.missing) \"<nil>\" }}", "true"),
+        ("{{ base \"a/b/\" }}{{ print 1 2 }}", "b1 2"),
+        ("{{ cat .Values.missing \"a\" }}", "a"),
     ] {
         let found = concise(
             "KY004",
@@ -193,6 +198,16 @@ fn a_default_that_users_replace_is_no_finding() {
     let option = "heartbeat.timeout: {{ .Values.a }}";
     for values in ["a: ''", "a:", "a: <time>", "a: CHANGE_ME"] {
         assert_eq!(places("KY004", option, values, &[]), "", "{values}");
+    }
+    for action in [
+        "toString .Values.b",
+        "print .Values.b \"s\"",
+        "toString .Values.b | upper",
+        "toString .Values.b | toJson",
+        "trunc 3 .Values.a",
+    ] {
+        let option = format!("heartbeat.timeout: {{{{ {action} }}}}");
+        assert_eq!(places("KY004", &option, "a: <time>", &[]), "", "{action}");
     }
     let production = [("envs/values-prod.yaml", "a: 1 min")];
     assert_eq!(places("KY004", option, "a: soon", &production), "");

@@ -11,6 +11,7 @@ mod built_services;
 mod built_starts;
 mod catalogue;
 mod changes;
+mod chart_cases;
 mod chart_installations;
 mod chart_limits;
 mod chart_objects;

@@ -1,6 +1,9 @@
-//! Charts and compose files that Helm and Docker Compose refuse. The verdicts were compared with Helm 3.19
-//! and 4.2, and with Docker Compose 5.5.
+//! Charts and compose files that Helm and Docker Compose refuse. `tests/oracle/helm.rs` and
+//! `tests/oracle/compose_refusals.rs` give such files to these programs.
 
+use crate::chart_cases::{
+    CHART, OTHER_FILES, TEMPLATE, accepted_templates, pod, refused_templates,
+};
 use crate::field_samples::severities;
 use crate::given_files::{repository, validate};
 use crate::hidden_faults::{GIT, cluster, in_compose, with_options};
@@ -9,26 +12,6 @@ use crate::support::fctl;
 use serde_json::Value;
 
 const NONE: [&str; 0] = [];
-
-const CHART: (&str, &str) = ("wren/Chart.yaml", "name: wren\nversion: 1.0.0\n");
-const TEMPLATE: &str = "wren/templates/pod.yaml";
-
-/// A pod with these lines below its container.
-fn pod(lines: &str) -> String {
-    format!(
-        "apiVersion: v1
-kind: Pod
-metadata:
-  name: {{{{ .Release.Name }}}}
-spec:
-  containers:
-    - name: jobmanager
-      image: flink:1.20.1
-      args: [jobmanager]
-{lines}
-"
-    )
-}
 
 fn in_chart(template: &str, others: &[(&str, &str)]) -> Vec<String> {
     severities("CF021", &[&[CHART, (TEMPLATE, template)], others].concat())
@@ -41,28 +24,23 @@ fn first_finding(template: &str, others: &[(&str, &str)]) -> Value {
 }
 
 #[test]
-fn a_template_writes_invalid_yaml() {
-    assert_eq!(in_chart(&pod("      tty: true"), &[]), NONE);
-    for lines in ["\ttty: true", "        tty: true", "     tty: true"] {
-        assert_eq!(in_chart(&pod(lines), &[]), ["error"], "{lines}");
+fn only_the_charts_that_helm_refuses_have_a_finding() {
+    for template in refused_templates() {
+        assert_eq!(in_chart(&template, &OTHER_FILES), ["error"], "{template}");
     }
+    for template in accepted_templates() {
+        assert_eq!(in_chart(&template, &OTHER_FILES), NONE, "{template}");
+    }
+}
 
+#[test]
+fn a_template_writes_invalid_yaml() {
     let finding = first_finding(&pod("\ttty: true"), &[]);
     assert_eq!(finding["location"]["line"], 10);
     assert_eq!(
         finding["message"],
         "with the default values, Helm refuses this YAML: found a tab, but YAML allows only spaces here"
     );
-}
-
-#[test]
-fn helm_accepts_what_only_looks_invalid() {
-    let behind_switch = pod("{{- if .Values.terminal }}\n\ttty: true\n{{- end }}");
-    let indented = format!("  {}", pod(""));
-    let glued = format!("{}---{}", pod(""), pod(""));
-    for template in [behind_switch, indented, glued] {
-        assert_eq!(in_chart(&template, &[]), NONE, "{template}");
-    }
 }
 
 #[test]
@@ -108,53 +86,6 @@ fn only_a_value_can_be_read_with_index() {
     assert!(advises_index("{{ .Values.work-dir }}"));
     assert!(advises_index("{{ $.Values.work-dir }}"));
     assert!(!advises_index("{{ $work-dir := 1 }}"));
-}
-
-#[test]
-fn a_name_in_a_template_has_a_hyphen() {
-    let check = |action: &str| in_chart(&pod(&format!("      workingDir: /a{action}")), &[]);
-    for action in [
-        "{{ .Values.work-dir }}",
-        "{{- $work-dir := 1 }}",
-        "{{ (.Values.a-1) }}",
-    ] {
-        assert_eq!(check(action), ["error"], "{action}");
-    }
-
-    for action in [
-        "{{ index .Values \"a .b-c\" }}",
-        "{{/* {{ .Values.a-b }} */}}",
-        "{{ `}} {{ .a-b ` | len }}",
-        "{{ .Values.a }}-{{ .Values.b }}",
-    ] {
-        assert_eq!(check(action), NONE, "{action}");
-    }
-}
-
-/// Compared with Helm 3.9 and 4.2.
-#[test]
-fn a_hyphen_at_the_braces_needs_a_blank_on_its_other_side() {
-    let check = |action: &str| in_chart(&pod(&format!("      workingDir: /a{action}b")), &[]);
-    for action in [
-        "{{ if 1 }}{{ end-}}",
-        "{{ \"a\"-}}",
-        "{{ 1 - }}",
-        "{{-if 1 }}{{ end }}",
-        "{{ - if 1 }}{{ end }}",
-        "{{/* a */-}}",
-        "{{-/* a */}}",
-    ] {
-        assert_eq!(check(action), ["error"], "{action}");
-    }
-    for action in [
-        "{{-1}}",
-        "{{ -1 }}",
-        "{{- 1 -}}",
-        "{{- /* a- */ -}}",
-        "{{ \"-\" }}",
-    ] {
-        assert_eq!(check(action), NONE, "{action}");
-    }
 }
 
 #[test]
@@ -379,29 +310,6 @@ fn the_user_of_a_chart_adds_the_job() {
 }
 
 #[test]
-fn a_template_declares_its_variables() {
-    let in_comment = |actions| in_chart(&pod(&format!("# {actions}")), &[]);
-
-    for actions in [
-        "{{ $labels.pod }}",
-        "{{`{{ $value }}`}} {{ $labels.pod }}",
-        "{{ if false }}{{ $value | quote }}{{ end }}",
-        "{{ $bird := 1 }}{{ $other := $birds }}",
-    ] {
-        assert_eq!(in_comment(actions), ["error"], "{actions}");
-    }
-    for actions in [
-        "{{ \"{{ $value }}\" }}",
-        "{{`{{ $value }}`}}",
-        "{{/* $value */}}",
-        "{{ range $i,$v:=list 1 }}{{ $i }}{{ $v }}{{ end }}",
-        "{{ $.Release.Name }} $HOME {{ print \"$a\" }}",
-    ] {
-        assert_eq!(in_comment(actions), NONE, "{actions}");
-    }
-}
-
-#[test]
 fn the_undeclared_variable_is_marked() {
     let finding = first_finding(&pod("{{ $ab := 1 }}\n{{ print $ab $a }}"), &[]);
     assert_eq!(finding["location"]["column"], 14);
@@ -419,38 +327,4 @@ fn an_empty_entry_of_ports_is_deleted() {
     let text = crate::setup_faults::cluster("ports:\n      - '8081:8081'\n      -");
     let found = findings(&[("compose.yaml", &text)]);
     assert!(found.contains("delete this empty entry"), "{found}");
-}
-
-#[test]
-fn only_the_root_has_the_values() {
-    const HELPER: &str = "{{ define \"name\" }}{{ .Chart.Name }}{{ end }}";
-    let others = [
-        ("wren/templates/_helpers.tpl", HELPER),
-        ("wren/values.yaml", "a: b\njobs: [{name: c}]"),
-    ];
-    let in_comment = |actions| in_chart(&pod(&format!("# {actions}")), &others);
-
-    for actions in [
-        "{{ range .Values.jobs }}{{ .Values.a }}{{ end }}",
-        "{{ range .Values.jobs }}{{ if .Values.a }}{{ end }}{{ end }}",
-        "{{ with .Values.a }}{{ .Release.Name }}{{ end }}",
-        "{{ include \"name\" (dict \"root\" .) }}",
-    ] {
-        assert_eq!(in_comment(actions), ["error"], "{actions}");
-    }
-    for actions in [
-        "{{ range .Values.jobs }}{{ $.Values.a }}{{ .name }}{{ end }}",
-        "{{ range .Values.jobs }}{{ (.Values).a }}{{ end }}",
-        "{{ range .Values.jobs }}{{ and .b .Values.a }}{{ end }}",
-        "{{ range .Values.jobs }}{{ $all := merge . $ }}{{ .Values.a }}{{ end }}",
-        "{{ range .Values.jobs }}{{ $_ := set . \"Values\" $.Values }}{{ .Values.a }}{{ end }}",
-        "{{ range .Values.none }}{{ .Values.a }}{{ end }}",
-        "{{ include \"name\" (merge (dict \"a\" 1) .) }}",
-        "{{ include \"name\" (dict \"Chart\" .Chart) }}",
-        "{{ template \"name\" }}",
-        "{{ $c := dict }}{{ range $c = list $ }}{{ end }}{{ $c.Values.a }}",
-        "{{ range .Values.jobs }}{{ $all := merge (default dict .) $ }}{{ .Values.a }}{{ end }}",
-    ] {
-        assert_eq!(in_comment(actions), NONE, "{actions}");
-    }
 }

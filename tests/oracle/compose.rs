@@ -1,7 +1,7 @@
 //! Docker Compose must read the same services from a file with `extends` as fctl does, and split a
 //! command into the same words.
 
-use crate::jars::cache;
+use crate::programs::versions_of;
 use fctl::config::manifest::CommandWords;
 use fctl::config::yaml::document::{Part, documents};
 use serde_json::{Value, json};
@@ -96,12 +96,7 @@ fn normal_form(program: &Path, directory: &Path, text: &str) -> Value {
 }
 
 pub(crate) fn programs() -> Vec<PathBuf> {
-    let programs: Vec<_> = fs::read_dir(cache().join("compose"))
-        .expect("Docker Compose")
-        .map(|entry| entry.expect("an entry").path().join("bin/docker-compose"))
-        .collect();
-    assert!(!programs.is_empty());
-    programs
+    versions_of("compose", "docker-compose")
 }
 
 /// Compares all sequences of three pieces, between two words and in both kinds of quotes.

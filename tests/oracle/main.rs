@@ -9,6 +9,8 @@
 mod ask;
 mod backends;
 mod catalogues;
+#[path = "../it/chart_cases.rs"]
+mod chart_cases;
 mod classes;
 mod clients;
 mod compare;
@@ -23,6 +25,8 @@ mod delays;
 mod ha_damage;
 mod ha_files;
 mod hadoop;
+mod helm;
+mod helm_actions;
 mod host_names;
 mod iceberg_catalogs;
 mod images;
@@ -48,6 +52,7 @@ mod operator;
 mod option_cases;
 mod payloads;
 mod plugins;
+mod programs;
 mod pushgateway;
 mod quotes;
 mod random;

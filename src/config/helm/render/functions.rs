@@ -67,6 +67,12 @@ fn condition(name: &str, arguments: &[Value]) -> Option<bool> {
         ("contains", [part, text]) => text.as_str()?.contains(part.as_str()?),
         ("hasPrefix", [part, text]) => text.as_str()?.starts_with(part.as_str()?),
         ("hasSuffix", [part, text]) => text.as_str()?.ends_with(part.as_str()?),
+        // Go has `int` and `int64`, and fctl only one kind.
+        ("kindIs", [kind, value])
+            if kind_name(value) == "int" && kind.as_str()?.starts_with("int") =>
+        {
+            return None;
+        }
         ("kindIs", [kind, value]) => kind.as_str()? == kind_name(value),
         ("typeIs", [kind, value]) if kind.as_str()? == "string" => value.as_str().is_some(),
         ("semverCompare", [range, version]) => is_in_range(range.as_str()?, version.as_str()?)?,
@@ -110,9 +116,16 @@ fn is_in_range(range: &str, version: &str) -> Option<bool> {
         return None;
     }
 
+    let own = numbers(version)?;
+
+    // `1.20.1-java17` is a pre-release, which only a range such as `>=1.19-0` can contain.
+    if version.contains('-') && !range.contains('-') {
+        return Some(false);
+    }
+
     match range.strip_prefix(">=") {
-        Some(lowest) => Some(numbers(version)? >= numbers(lowest)?),
-        None => Some(numbers(version)? < numbers(range.strip_prefix('<')?)?),
+        Some(lowest) => Some(own >= numbers(lowest)?),
+        None => Some(own < numbers(range.strip_prefix('<')?)?),
     }
 }
 
@@ -177,7 +190,7 @@ fn list(name: &str, arguments: &[Value]) -> Option<Value> {
         }
         ("splitList", [separator, text]) => {
             let text = text.printed_with_origin()?;
-            let parts = text.split(separator.as_str()?);
+            let parts = text.split(separator.as_str().filter(|s| !s.is_empty())?);
             // `Value::list` refuses a list long before it has so many items.
             parts.take(MOST_WEIGHT / 4).map(Value::traced).collect()
         }
@@ -214,8 +227,8 @@ fn map(name: &str, arguments: &[Value]) -> Option<Value> {
             pairs.retain(|key, _| is_named(key) == (name == "pick"));
             Value::map(pairs)
         }
-        ("merge", _) => merged(arguments.iter().rev()),
-        ("mergeOverwrite", _) => merged(arguments.iter()),
+        ("merge", _) => merged(arguments, Value::filled_from),
+        ("mergeOverwrite", _) => merged(arguments, Value::overlaid),
         _ => None,
     }
 }
@@ -227,8 +240,7 @@ fn item(container: Value, key: &Value) -> Option<Value> {
     }
 }
 
-/// The last map wins.
-fn merged<'a>(maps: impl Iterator<Item = &'a Value>) -> Option<Value> {
-    let mut maps = maps.filter(|map| map.is_true());
-    maps.try_fold(Value::map(Map::new())?, |result, map| result.overlaid(map))
+fn merged(maps: &[Value], merge: fn(&Value, &Value) -> Option<Value>) -> Option<Value> {
+    let mut maps = maps.iter().filter(|map| map.is_true());
+    maps.try_fold(Value::map(Map::new())?, |result, map| merge(&result, map))
 }

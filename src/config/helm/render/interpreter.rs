@@ -2,7 +2,8 @@
 
 use super::functions;
 use super::syntax::{BlockKind, ControlBlock, Definitions, Pipeline, TemplateNode, Term, parse};
-use super::value::{Map, UNKNOWN_VALUE, Value, ValueData};
+use super::text_functions::with_unknown_for_nil;
+use super::value::{Map, NIL_TEXT, UNKNOWN_VALUE, Value, ValueData};
 use crate::config::source::Span;
 use crate::config::traced_text::TracedText;
 use std::rc::Rc;
@@ -157,7 +158,8 @@ impl Interpreter {
         let printed = value.printed()?;
         let text = printed.as_str();
         self.spend(text.len())?;
-        let is_empty = self.reads_blank && ["", "\"\"", "''"].contains(&text);
+        let without_nil = text.replace(NIL_TEXT, "");
+        let is_empty = self.reads_blank && ["", "\"\"", "''"].contains(&without_nil.as_str());
         let is_gap = self.reads_blank && ["", "{}", "[]", "null"].contains(&text.trim());
         if is_empty || is_gap || self.includes_gap {
             out.add_gap();
@@ -165,6 +167,8 @@ impl Interpreter {
 
         if is_empty && self.is_inside_line(out.text.as_str())? {
             out.text.push(UNKNOWN_VALUE, origin);
+        } else if text.contains(NIL_TEXT) {
+            out.text.append(&with_unknown_for_nil(&printed), origin);
         } else {
             out.text.append(&printed, origin);
         }

@@ -21,7 +21,7 @@ pub(super) enum TemplateNode {
 pub(super) struct ControlBlock {
     pub(super) kind: BlockKind,
     pub(super) pipeline: Pipeline,
-    /// The place of the action that opens the block. `None` for `else if`.
+    /// The place of the action that opens the block.
     pub(super) origin: Option<Span>,
     pub(super) body: Vec<TemplateNode>,
     pub(super) otherwise: Vec<TemplateNode>,
@@ -58,6 +58,7 @@ pub(super) fn parse(text: &TracedText, definitions: &mut Definitions) -> Option<
     let mut parser = Parser {
         text,
         position: 0,
+        action_origin: None,
         definitions,
     };
     let (nodes, last_action) = parser.nodes(0)?;
@@ -67,6 +68,8 @@ pub(super) fn parse(text: &TracedText, definitions: &mut Definitions) -> Option<
 struct Parser<'a> {
     text: &'a TracedText,
     position: usize,
+    /// The place of the last action that was read.
+    action_origin: Option<Span>,
     definitions: &'a mut Definitions,
 }
 
@@ -88,12 +91,12 @@ impl<'a> Parser<'a> {
             let mut tokens = self.action_tokens()?;
             let written = self.text.as_str()[start..self.position].trim_end();
             let place = Span::new(start, start + written.len());
-            let origin = self.text.origins(place).next();
+            self.action_origin = self.text.origins(place).next();
 
             match tokens[..] {
                 [] => {}
                 ["else" | "end", ..] => return Some((nodes, tokens)),
-                ["if" | "with" | "range", ..] => nodes.push(self.block(&tokens, origin, level)?),
+                ["if" | "with" | "range", ..] => nodes.push(self.block(&tokens, level)?),
                 ["define", name] => {
                     let body = self.nodes_until_end(level)?;
                     self.definitions.insert(unquoted(name)?, Rc::new(body));
@@ -104,7 +107,7 @@ impl<'a> Parser<'a> {
                     }
                     nodes.push(TemplateNode::Action(
                         pipeline(self.text, &tokens, 0)?,
-                        origin,
+                        self.action_origin,
                     ));
                 }
             }
@@ -116,12 +119,9 @@ impl<'a> Parser<'a> {
         (last_action == ["end"]).then_some(nodes)
     }
 
-    fn block(
-        &mut self,
-        tokens: &[&str],
-        origin: Option<Span>,
-        level: usize,
-    ) -> Option<TemplateNode> {
+    /// `tokens` are those of the last action that was read.
+    fn block(&mut self, tokens: &[&str], level: usize) -> Option<TemplateNode> {
+        let origin = self.action_origin;
         let kind = match *tokens.first()? {
             "if" => BlockKind::If,
             "with" => BlockKind::With,
@@ -132,7 +132,7 @@ impl<'a> Parser<'a> {
         let otherwise = match &last_action[..] {
             ["end"] => Vec::new(),
             ["else"] => self.nodes_until_end(level)?,
-            ["else", rest @ ..] => vec![self.block(rest, None, level + 1)?],
+            ["else", rest @ ..] => vec![self.block(rest, level + 1)?],
             _ => return None,
         };
 

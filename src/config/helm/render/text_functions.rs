@@ -1,7 +1,7 @@
 //! The functions of Go and Sprig that make a text.
 
 use super::to_yaml::{indented, quoted, to_yaml};
-use super::value::{UNKNOWN_VALUE, Value, ValueData};
+use super::value::{NIL_TEXT, UNKNOWN_VALUE, Value, ValueData};
 use crate::config::source::Span;
 use crate::config::traced_text::TracedText;
 
@@ -21,11 +21,13 @@ pub(super) fn call(name: &str, arguments: &[Value]) -> Option<Value> {
             return Some(text.clone());
         }
         ("lower", [text]) => text.printed_with_origin()?.mapped(str::to_lowercase),
-        ("upper", [text]) => text.printed_with_origin()?.mapped(str::to_uppercase),
+        ("upper", [text]) => {
+            with_unknown_for_nil(&text.printed_with_origin()?).mapped(str::to_uppercase)
+        }
         ("replace", [old, new, text]) => replaced(text, &old.printed_text()?, new)?,
         // Go prints a map as `map[a:1]`, which fctl does not compute.
         ("toString", [value]) if value.printed().is_none() => TracedText::new(UNKNOWN_VALUE, None),
-        ("toString", [value]) => TracedText::clone(&*value.printed()?),
+        ("toString", [_]) | ("print", _) => printed_by_go(arguments)?,
         ("indent" | "nindent", [width, text]) => {
             let width = width.printed_text()?.parse().ok();
             let width = width.filter(|width| *width <= MOST_GROWTH)?;
@@ -39,7 +41,6 @@ pub(super) fn call(name: &str, arguments: &[Value]) -> Option<Value> {
             text.part(Span::new(end - text.as_str().trim().len(), end))
         }
         ("printf", [format, rest @ ..]) => formatted(format.as_str()?, rest)?,
-        ("print", _) => joined(arguments, "")?,
         ("cat", _) => joined(arguments, " ")?,
         ("join", [separator, list]) => {
             let separator = separator.as_str().filter(|s| s.len() <= MOST_GROWTH)?;
@@ -60,14 +61,28 @@ pub(super) fn call(name: &str, arguments: &[Value]) -> Option<Value> {
 fn plain_text(name: &str, arguments: &[Value]) -> Option<String> {
     let texts = printed_texts(arguments)?;
     let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
-    Some(match (name, &texts[..]) {
+    let result = match (name, &texts[..]) {
         ("squote", [text]) => format!("'{text}'"),
         ("trunc", [length, text]) => text.chars().take(length.parse().ok()?).collect(),
         ("trimSuffix", [end, text]) => text.strip_suffix(end).unwrap_or(text).to_owned(),
         ("trimPrefix", [start, text]) => text.strip_prefix(start).unwrap_or(text).to_owned(),
         ("trimAll", [marks, text]) => text.trim_matches(|c| marks.contains(c)).to_owned(),
-        ("base", [path]) => path.rsplit('/').next()?.to_owned(),
+        ("base", [""]) => UNKNOWN_VALUE.to_owned(),
+        ("base", [path]) => path
+            .rsplit('/')
+            .find(|name| !name.is_empty())
+            .unwrap_or("/")
+            .to_owned(),
         _ => return None,
+    };
+
+    // A part of an unknown text is unknown, too.
+    let cuts_unknown =
+        texts.last()?.contains(UNKNOWN_VALUE) && !result.contains(UNKNOWN_VALUE) && name != "base";
+    Some(if cuts_unknown {
+        UNKNOWN_VALUE.to_owned()
+    } else {
+        result
     })
 }
 
@@ -89,9 +104,39 @@ fn printed_texts(values: &[Value]) -> Option<Vec<String>> {
     values.iter().map(Value::printed_text).collect()
 }
 
-fn joined(values: &[Value], separator: &str) -> Option<TracedText> {
+/// Go's `print`, which puts a blank between two values if neither is a text.
+fn printed_by_go(values: &[Value]) -> Option<TracedText> {
     let mut out = TracedText::default();
-    for (index, value) in values.iter().enumerate() {
+    let mut follows_text = true;
+
+    for value in values {
+        let is_text = value.as_str().is_some();
+        if !is_text && !follows_text {
+            out.push(" ", None);
+        }
+        match value.data {
+            ValueData::Nil => out.push(NIL_TEXT, value.origin),
+            _ => out.append(&*value.printed()?, None),
+        }
+        follows_text = is_text;
+    }
+
+    Some(out)
+}
+
+/// Users can set a missing value, so the rules must not get its `<nil>`.
+pub(super) fn with_unknown_for_nil(text: &TracedText) -> TracedText {
+    text.mapped(|part| part.replace(NIL_TEXT, UNKNOWN_VALUE))
+}
+
+/// Sprig leaves out missing values.
+fn joined(values: &[Value], separator: &str) -> Option<TracedText> {
+    let present = values
+        .iter()
+        .filter(|value| !matches!(value.data, ValueData::Nil));
+
+    let mut out = TracedText::default();
+    for (index, value) in present.enumerate() {
         if index > 0 {
             out.push(separator, None);
         }
@@ -139,7 +184,7 @@ fn to_json(value: &Value) -> Option<TracedText> {
             let items = pairs.iter().map(|(key, item)| (Some(key), item));
             (items.collect(), ["{", "}"])
         }
-        ValueData::Text(_) => return quoted(value),
+        ValueData::Text(_) => return json_string(value),
         _ => return Some(to_yaml(value)),
     };
 
@@ -147,11 +192,20 @@ fn to_json(value: &Value) -> Option<TracedText> {
     for (index, (key, item)) in items.into_iter().enumerate() {
         out.push(if index > 0 { "," } else { "" }, None);
         if let Some(key) = key {
-            out.append(&quoted(&Value::text(key))?, item.key_origin);
+            out.append(&json_string(&Value::text(key))?, item.key_origin);
             out.push(":", None);
         }
         out.append(&to_json(item)?, None);
     }
     out.push(marks[1], value.origin);
     Some(out)
+}
+
+/// Go also escapes the characters that have a meaning in HTML.
+fn json_string(text: &Value) -> Option<TracedText> {
+    Some(with_unknown_for_nil(&quoted(text)?).mapped(|part| {
+        part.replace('&', "\\u0026")
+            .replace('<', "\\u003c")
+            .replace('>', "\\u003e")
+    }))
 }

@@ -11,6 +11,9 @@ use std::rc::Rc;
 /// rules take it for a placeholder.
 pub const UNKNOWN_VALUE: &str = "${value}";
 
+/// What `print` and `toString` make of a missing value.
+pub(super) const NIL_TEXT: &str = "<nil>";
+
 /// Lists and maps can share their items, so a short template could build a huge one.
 pub(super) const MOST_WEIGHT: usize = 2_000_000;
 const MOST_LEVELS: usize = 40;
@@ -202,6 +205,22 @@ impl Value {
         for (key, value) in others.iter() {
             let old = pairs.remove(key).unwrap_or_default();
             pairs.insert(key.clone(), old.overlaid(value)?);
+        }
+        Self::map(pairs)
+    }
+
+    /// Sprig's `merge`: `other` fills in what is missing here, and also what is empty, 0 or false.
+    pub(super) fn filled_from(&self, other: &Self) -> Option<Self> {
+        let (ValueData::Map(own), ValueData::Map(others)) = (&self.data, &other.data) else {
+            return Some(if self.is_true() { self } else { other }.clone());
+        };
+        let mut pairs = Map::clone(own);
+        let present = others
+            .iter()
+            .filter(|(_, value)| !matches!(value.data, ValueData::Nil));
+        for (key, value) in present {
+            let old = pairs.remove(key).unwrap_or_default();
+            pairs.insert(key.clone(), old.filled_from(value)?);
         }
         Self::map(pairs)
     }
