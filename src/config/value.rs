@@ -96,6 +96,12 @@ pub fn parse_duration(text: &str, grammar: DurationGrammar) -> Result<Duration, 
     duration_in_range(nanos).ok_or_else(overflow)
 }
 
+/// True for `0` with or without a unit, which turns an interval off.
+pub fn is_zero_duration(text: &str) -> bool {
+    let (number, unit) = split_number(java::trim(text));
+    number.parse() == Ok(0_u8) && java::trim(unit).chars().all(char::is_alphabetic)
+}
+
 /// Splits a text after its first digits.
 fn split_number(text: &str) -> (&str, &str) {
     let end = text.find(|c: char| !c.is_ascii_digit());

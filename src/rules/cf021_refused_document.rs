@@ -21,7 +21,8 @@ project defines, if the chart has no dependencies, and a hyphen that Helm refuse
 Helm also refuses a variable that its template does not declare, such as `{{ $labels.pod }}` in an alert for Prometheus.
 It fails at `.Values.image`, `.Release.Name` and `.Chart.Name` where the dot is not the root: inside of `range` or `with`, and in a
 template that gets another argument. The rule reports one place for each of these three objects, and fctl does not check the rest of
-such a template. Charts with dependencies, `merge`, `set` or two templates of one name are left out.
+such a template. In a chart with dependencies, fctl only names the template as left out. It does not look for this mistake in
+a chart with `merge`, `set` or two templates of one name.
 
 Helm fails at `.Values.metrics.port` if the values have no `metrics`. This is a warning, because users can pass values of their
 own. The rule reports it only in a Git repository in which no file has that name as a key.
@@ -77,7 +78,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
                 format!(
                     "this action, or a template that it includes, reads `.{object}` from a value that lacks it: Helm refuses the chart"
                 ),
-                "inside of `range` and `with`, write `$` for the root; otherwise check each `include` on the way, also in helpers: a template knows only its argument",
+                "inside of `range` and `with`, write `$` for the root; give the root to each `include` on the way, also in helpers",
             ),
             FaultKind::RefusedChart(ChartMistake::MisplacedHyphen) => (
                 "the blanks around this hyphen are wrong: Helm refuses the chart".to_owned(),

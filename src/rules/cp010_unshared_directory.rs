@@ -32,7 +32,8 @@ different PersistentVolumeClaims count as two volumes.
 
 ## Why it matters
 TaskManagers write the state, and the JobManager writes the list of its files. If they write to different disks, no
-checkpoint or savepoint is complete in one place. After a failure, the job cannot be restored.
+checkpoint or savepoint is complete in one place. After a failure, the job cannot be restored, unless its state is so small that
+Flink keeps all of it in that list.
 
 ## Example
 ```yaml
@@ -79,7 +80,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             continue;
         };
         let message = format!(
-            "the container {other_container} does not have the JobManager's volume at {path}: the job cannot be restored from there"
+            "the container {other_container} does not have the JobManager's volume at {path}: another container cannot restore the state that it writes there"
         );
         findings
             .at(Severity::Warning, fault.place, message)

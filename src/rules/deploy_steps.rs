@@ -37,6 +37,8 @@ pub(super) enum DeployStep {
     HelmValue(String),
     /// Flink gets the option with `-D`, or Ansible or a script adds it to the file.
     AddedOption { key: String, file: String },
+    /// A script appends the keys for S3 to a configuration.
+    AddedS3Keys,
     /// An override file of Compose mounts a volume at or above this path.
     Volume(String),
     /// The hosts mount a network file system at or above each of these paths.
@@ -241,6 +243,8 @@ impl DeployStep {
                 key: key()?,
                 file: file(),
             })
+        } else if finding.rule == "XF010" && key()?.ends_with(".credentials.provider") {
+            Some(Self::AddedS3Keys)
         } else if finding.rule == "HA007" && file().contains("compose.y") {
             path_of_file_uri(subject.config.get(&key()?)?.text().trim()).map(Self::Volume)
         } else if finding.rule == "HA007" && is_on_hosts {
@@ -283,6 +287,10 @@ impl DeployStep {
                         && text.contains(file)
                     || other.appends_to(file) && text.contains(&format!("{key}: ")),
                 "set this option",
+            ),
+            Self::AddedS3Keys => (
+                text.contains(">>") && contains_any(text, &[".access-key: ", ".access.key: "]),
+                "add the keys as options",
             ),
             Self::NetworkMounts(paths) => (
                 paths.iter().all(|path| {

@@ -5,7 +5,7 @@ use super::ky001_corrected_sizes::UnfittingSizes;
 use super::nearest::nearest;
 use super::{Findings, Subject};
 use crate::config::placeholder::has_placeholder;
-use crate::config::value::parse_bool;
+use crate::config::value::{is_zero_duration, parse_bool};
 use crate::config::{Entry, Span};
 use crate::flink::catalogue::{SimilarKey, Type, find_option};
 use crate::flink::convert::check_value;
@@ -166,7 +166,8 @@ pub(super) fn costs_jobs(key: &str) -> bool {
 /// What it costs that an option is not set, as the end of a message.
 fn cost_of_missing(subject: &Subject<'_>, key: &str) -> &'static str {
     let has_operator_interval = subject.config.get(OPERATOR_INTERVAL).is_some_and(|entry| {
-        !["", "0"].contains(&entry.text().trim_end_matches(char::is_alphabetic).trim())
+        let interval = entry.text();
+        !interval.trim().is_empty() && !is_zero_duration(&interval)
     });
 
     match key {

@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = Rule {
     explain: "\
 ## What it checks
 Whether a FlinkDeployment has `flinkVersion`, `serviceAccount`, the memory sizes of JobManager and TaskManager, and the
-parallelism of its job.
+parallelism of its job. fctl does not know which fields the first operators, with `v1alpha1`, require.
 
 In `podTemplate`, each container needs an `image`, except for `flink-main-container`, which is the name of Flink's own.
 
@@ -112,7 +112,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
     .flatten()
     .collect();
     let is_whole_object = missing.len() <= 1;
-    if !is_whole_object {
+    if !is_whole_object || object.is_alpha {
         return;
     }
 

@@ -365,7 +365,7 @@ pub(super) fn image_message_and_help(fault: &ImageFault, program: &str) -> (Stri
         ),
         ImageFault::MissingContext { directory } => (
             format!("the directory {directory} does not exist: {program} cannot build the image"),
-            "name the directory with the Dockerfile; if that is another repository, clone it to this place".to_owned(),
+            "name the directory with the Dockerfile, or clone its repository to this place; for a published image, write only `image`".to_owned(),
         ),
         ImageFault::FileAsContext { path } => (
             format!("{path} is a file, and not a directory: {program} cannot build the image"),
@@ -473,6 +473,6 @@ fn instruction_help_text(meant: Option<&str>) -> String {
 fn missing_dockerfile_text(similar_name: Option<&str>) -> String {
     match similar_name {
         Some(name) => format!("rename {name} in that directory with `git mv`: on Linux, upper and lower case differ"),
-        None => "add the Dockerfile, or correct `build`: the path in `dockerfile` begins in the directory `context`".to_owned(),
+        None => "add the Dockerfile, or correct `build`: the path in `dockerfile` begins in the directory `context`; for a published image, write only `image`".to_owned(),
     }
 }

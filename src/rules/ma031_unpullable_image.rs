@@ -83,7 +83,7 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
             ),
             FaultKind::MovedMinio => (
                 "MinIO no longer offers its images on Docker Hub or quay.io: on a machine without them, `docker compose up` fails for Flink, too".to_owned(),
-                "take them from your own mirror, or choose a replacement; other projects use `pgsty/silo` and `pgsty/mc`, which are not from MinIO and have other tags".to_owned(),
+                "take them from your own mirror, or choose a replacement; other projects use `pgsty/silo` and `pgsty/mc`, which are not from MinIO, have other tags, and name the server `/usr/bin/silo`".to_owned(),
             ),
             _ => continue,
         };

@@ -38,7 +38,7 @@ pub(super) static RULE: Rule = Rule {
   own interval has no effect. Tried with Flink 1.12 and 2.3.
 - `execution.checkpointing.interval` of a session cluster, if the services that submit jobs lack it, and no job or script of
   the repository turns checkpoints on. A job takes this option from its client. Tried with Flink 1.12 and 2.3.
-  If only TaskManagers have the option and no service submits jobs, each other container counts as a client.
+  If no service submits jobs, the rule also reports an interval that only the TaskManagers have.
 
 A variable that only repeats what the mounted file sets is not reported.
 

@@ -30,7 +30,8 @@ Outside of compose files, it reports the missing path-style access for a host su
 If the endpoint is a service of the compose file that starts MinIO, the rule compares both. It reports the port of the console or of
 the host, HTTPS without a certificate, a wrong password of the root user, and a JobManager without any keys. Flink uses HTTPS for an
 endpoint without a scheme.
-In a FlinkDeployment, it reports `SimpleAWSCredentialsProvider` if only variables have the keys.
+In a FlinkDeployment, it reports `SimpleAWSCredentialsProvider` if only variables have the keys. This is an info if a script of
+the repository appends them to a configuration.
 
 In each configuration, the rule reports a directory such as `s3://minio:9000/flink`, which has a server in place of the bucket.
 It also reports `s3:///flink`, which has no bucket, and `s3://my_flink`, whose bucket is not a host name. Presto's plugin can use

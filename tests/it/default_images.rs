@@ -94,7 +94,7 @@ fn a_service_can_share_the_profiles_of_the_job_manager() {
     ] {
         let text = format!(
             "services:
-  jobmanager: {{image: 'flink:1.20.1', command: jobmanager, profiles: [flink, all]}}
+  boss: {{image: 'flink:1.20.1', command: jobmanager, profiles: [flink, all]}}
   store: {{image: minio/minio, profiles: {profiles}}}
 "
         );

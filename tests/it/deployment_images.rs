@@ -444,6 +444,16 @@ fn a_wrong_jar_in_the_dockerfile_is_reported_once() {
 }
 
 #[test]
+fn the_help_for_a_wrong_jar_keeps_the_built_image() {
+    let dockerfile = "FROM flink:1.19\nRUN cp opt/flink-s3-fs-presto-1.19.0.jar lib/";
+    let found = check(&deployment("{}"), &[("Dockerfile", dockerfile)]);
+    assert!(
+        found.contains("base the Dockerfile on `flink:1.19.0`"),
+        "{found}"
+    );
+}
+
+#[test]
 fn a_script_can_replace_flinks_image() {
     let object = deployment(&format!("image: flink:1.19.1\njob: null\n{ON_S3}"));
     assert!(check(&object, &[]).contains("XF004"));

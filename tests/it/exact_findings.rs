@@ -230,7 +230,7 @@ fn a_shell_can_forward_the_command_to_the_start_script() {
     };
 
     expect![[r#"
-        warning CP010: the container taskmanager does not have the JobManager's volume at /c: the job cannot be restored from there
+        warning CP010: the container taskmanager does not have the JobManager's volume at /c: another container cannot restore the state that it writes there
           mount the same volume at /c into the JobManager and all TaskManagers; the user of each container, usually flink, must be able to write there (`fctl explain CP011`)"#]].assert_eq(&check("$$0 $$@'"));
     assert_eq!(check("\"$$@\"', --"), check("$$0 $$@'"));
 }

@@ -184,6 +184,15 @@ fn an_unknown_field_hides_only_what_it_can_explain() {
 }
 
 #[test]
+fn the_required_fields_of_the_first_operators_are_not_known() {
+    let text = yaml(&deployment("job: {parallelism: 1}")).replace("  serviceAccount: flink\n", "");
+    let is_reported = |text: &str| findings(&[("orders.yaml", text)]).contains("KY013");
+
+    assert!(is_reported(&text));
+    assert!(!is_reported(&text.replace("v1beta1", "v1alpha1")));
+}
+
+#[test]
 fn the_help_names_both_missing_directories() {
     expect![[r#"
         error HA020: `savepoint` needs a checkpoint directory: the operator refuses the FlinkDeployment

@@ -421,7 +421,7 @@ fn checkpoints_need_one_claim() {
     };
 
     expect![[r#"
-        warning CP010: the container of taskmanager does not have the JobManager's volume at /data/checkpoints: the job cannot be restored from there
+        warning CP010: the container of taskmanager does not have the JobManager's volume at /data/checkpoints: another container cannot restore the state that it writes there
           mount the same volume at /data/checkpoints into the JobManager and all TaskManagers; the user of each container, usually flink, must be able to write there (`fctl explain CP011`)"#]].assert_eq(&with_claim("second"));
     assert_eq!(with_claim("first"), "");
 }

@@ -1,6 +1,8 @@
 //! Values that look right, but with which a process does not start, or misses its server.
 
+use crate::field_samples::severities;
 use crate::given_files::repository;
+use crate::hidden_faults::GIT;
 use crate::idle_options::{assert_reported, assert_silent, deployment, pod, pod_with_options};
 use crate::support::fctl;
 
@@ -419,6 +421,12 @@ fn the_simple_provider_reads_no_variables() {
     );
     for more in [",shop.Provider", "\n    s3.access-key: wren"] {
         assert_silent("wren.yaml", &with_options(more), "XF010");
+    }
+
+    let script = "echo \"fs.s3a.access.key: $AWS_ACCESS_KEY_ID\" >> \"$CONFIG\"";
+    for (script, expected) in [(script, "info"), ("date >> log", "warning")] {
+        let files = [GIT, ("wren.yaml", &with_options("")), ("start.sh", script)];
+        assert_eq!(severities("XF010", &files), [expected], "{script}");
     }
 }
 

@@ -285,13 +285,9 @@ pub(super) fn started_with_flink(services: Part<'_>) -> impl Iterator<Item = Par
         let profiles = list(service, "profiles");
         profiles.filter_map(Part::text).collect()
     };
-    let is_job_manager = |(name, _): &(Part<'_>, Part<'_>)| {
-        let name = name.text().unwrap_or("");
-        name.replace(['-', '_'], "").contains("jobmanager")
-    };
     let job_manager = active(services)
         .chain(optional(services))
-        .find(is_job_manager);
+        .find(|(name, service)| is_job_manager(*name, *service));
     let wanted = job_manager.map_or_else(Vec::new, |(_, service)| profiles_of(service));
 
     let with_profiles = optional(services).filter(move |(_, service)| {
@@ -301,6 +297,17 @@ pub(super) fn started_with_flink(services: Part<'_>) -> impl Iterator<Item = Par
     active(services)
         .chain(with_profiles)
         .map(|(_, service)| service)
+}
+
+/// The name only decides if the service has no command, or one of its own.
+fn is_job_manager(name: Part<'_>, service: Part<'_>) -> bool {
+    let line = command_line(service);
+    match line.split(' ').next() {
+        Some(role) if ROLES.contains(&role) => role != "taskmanager",
+        _ => name
+            .text()
+            .is_some_and(|name| name.replace(['-', '_'], "").contains("jobmanager")),
+    }
 }
 
 /// The services that only a profile turns on.

@@ -49,6 +49,8 @@ pub struct Object {
     pub refused_kind: Option<PlacedText>,
     /// `apiVersion`, if it has the group of the Flink Kubernetes operator and a version that no CRD has.
     pub(super) refused_api_version: Option<PlacedText>,
+    /// True for `v1alpha1`, which is for the first builds of the operator.
+    pub is_alpha: bool,
     pub name: Option<PlacedText>,
     pub namespace: Option<String>,
     /// `spec.flinkVersion`: `v1_20`.
@@ -216,6 +218,7 @@ impl Object {
         Some(Self {
             removed_api: removed_api(api_version).zip(map.get("apiVersion").map(Part::span)),
             refused_api_version: refused_api_version(map),
+            is_alpha: map.get("apiVersion").and_then(Part::text) == Some(API_VERSIONS[1]),
             name: map.at(&["metadata", "name"]).and_then(PlacedText::of),
             namespace: namespace.map(str::to_owned),
             flink_version: text("flinkVersion"),

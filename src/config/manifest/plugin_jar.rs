@@ -81,8 +81,7 @@ pub fn absent_plugins_of_build(jars: &str, base: &ImageVersion) -> Option<FaultK
     };
 
     *reason = PluginFault::OtherVersionInBase;
-    // In the place of the pod's image, Flink's would lack what the Dockerfile adds.
-    *help = help.replace(USE_IMAGE, "base the Dockerfile on");
+    *help = dockerfile_help_text(help);
     base.is_official.then_some(fault)
 }
 
@@ -136,7 +135,7 @@ pub(super) fn absent_copied_jar(jar: &str, base: &ImageVersion) -> Option<FaultK
         jar: jar.to_owned(),
         image: base.image.clone(),
         reason: absent.reason,
-        help: help_text(&[absent]),
+        help: dockerfile_help_text(&help_text(&[absent])),
         is_in_dockerfile: true,
     })
 }
@@ -172,6 +171,11 @@ fn help_text(group: &[AbsentJar]) -> String {
         Some(image) => format!("{USE_IMAGE} `{image}`, and write `{names}`"),
         None => format!("write `{names}`"),
     }
+}
+
+/// In the place of an image that is built, Flink's would lack what the Dockerfile adds.
+fn dockerfile_help_text(help: &str) -> String {
+    help.replace(USE_IMAGE, "base the Dockerfile on")
 }
 
 /// True for `1.18.0`, because `1.18.1` exists.

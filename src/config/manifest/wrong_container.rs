@@ -10,6 +10,7 @@ use super::flink_container::{ContainerVariable, FlinkContainer};
 use super::leader_options::turns_on_ha;
 use super::pod_options::RPC_PORT;
 use super::template::contains_any;
+use crate::config::value::is_zero_duration;
 
 const SLOTS: &str = "taskmanager.numberOfTaskSlots";
 const INTERVAL: &str = "execution.checkpointing.interval";
@@ -115,7 +116,7 @@ pub(super) fn interval_without_client(all: &[ConfiguredContainer<'_>]) -> Option
     let (owner, entry) = std::iter::once(job_manager)
         .chain(task_managers)
         .find_map(|owner| Some((owner, owner.config?.config.get(INTERVAL)?)))?;
-    let is_off = entry.text().trim_end_matches(char::is_alphabetic).trim() == "0";
+    let is_off = is_zero_duration(&entry.text());
     if !is_session || !job_manager.container.is_service() || entry.key_span.is_empty() || is_off {
         return None;
     }
