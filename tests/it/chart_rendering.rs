@@ -178,6 +178,11 @@ fn actions_print_what_helm_prints() {
         ("{{ semverCompare \">=1.19\" \"1.20.1-java17\" }}", "false"),
         ("{{ eq (toString .Values.missing) \"<nil>\" }}", "true"),
         ("{{ base \"a/b/\" }}{{ print 1 2 }}", "b1 2"),
+        (
+            "{{ len (merge (dict \"a\" nil) (dict \"b\" nil) .Values.map) }}",
+            "2",
+        ),
+        ("{{ get .Values.map \"y\" | quote | len }}", "2"),
         ("{{ cat .Values.missing \"a\" }}", "a"),
     ] {
         let found = concise(

@@ -208,7 +208,11 @@ fn map(name: &str, arguments: &[Value]) -> Option<Value> {
             let pair = |pair: &[Value]| Some((pair[0].printed_text()?, pair.get(1)?.clone()));
             Value::map(arguments.chunks(2).map(pair).collect::<Option<_>>()?)
         }
-        ("index" | "get", [first, keys @ ..]) => keys.iter().try_fold(first.clone(), item),
+        ("get", [map, key]) => {
+            let found = map.pairs()?.get(key.as_str()?).cloned();
+            Some(found.unwrap_or_else(|| Value::text("")))
+        }
+        ("index", [first, keys @ ..]) => keys.iter().try_fold(first.clone(), item),
         ("dig", [keys @ .., default, map]) => {
             let mut keys = keys.iter();
             let found = keys.try_fold(map.clone(), |map, key| {
@@ -241,6 +245,8 @@ fn item(container: Value, key: &Value) -> Option<Value> {
 }
 
 fn merged(maps: &[Value], merge: fn(&Value, &Value) -> Option<Value>) -> Option<Value> {
-    let mut maps = maps.iter().filter(|map| map.is_true());
-    maps.try_fold(Value::map(Map::new())?, |result, map| merge(&result, map))
+    let (first, others) = maps.split_first()?;
+    let start = Value::map(Map::clone(&*first.pairs()?))?;
+    let mut sources = others.iter().filter(|map| map.is_true());
+    sources.try_fold(start, |result, map| merge(&result, map))
 }
