@@ -38,7 +38,21 @@ const REFUSED_ACTIONS: [&str; 22] = [
     "{{ include \"name\" (dict \"root\" .) }}",
 ];
 
-const ACCEPTED_ACTIONS: [&str; 25] = [
+/// Helm refuses these only with the default values.
+const ACTIONS_WITH_MISSING_MAP: [&str; 5] = [
+    "{{ .Values.tuning.directory }}",
+    "{{ $.Values.tuning.directory | default \"/\" }}",
+    "{{ if .Values.tuning.enabled }}{{ end }}",
+    "{{ index .Values.tuning \"rest.port\" | default 8081 }}",
+    "{{ if (index $.Values.tuning \"rest.port\") }}{{ end }}",
+];
+
+const ACCEPTED_ACTIONS: [&str; 30] = [
+    "{{ (.Values.tuning).directory }}",
+    "{{ if and .Values.tuning .Values.tuning.enabled }}{{ end }}",
+    "{{ and .Values.tuning (index .Values.tuning \"rest.port\") }}",
+    "{{ index (.Values.tuning | default dict) \"rest.port\" }}",
+    "{{ index .Values \"tuning\" }}",
     "{{ index .Values \"a .b-c\" }}",
     "{{/* {{ .Values.a-b }} */}}",
     "{{ `}} {{ .a-b ` | len }}",
@@ -90,6 +104,10 @@ fn in_comment(actions: &str) -> String {
 pub(crate) fn refused_templates() -> impl Iterator<Item = String> {
     let misplaced = ["\ttty: true", "        tty: true", "     tty: true"].map(pod);
     misplaced.into_iter().chain(REFUSED_ACTIONS.map(in_comment))
+}
+
+pub(crate) fn templates_with_missing_map() -> [String; 5] {
+    ACTIONS_WITH_MISSING_MAP.map(in_comment)
 }
 
 pub(crate) fn accepted_templates() -> impl Iterator<Item = String> {

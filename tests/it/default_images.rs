@@ -98,6 +98,9 @@ fn a_service_can_share_the_profiles_of_the_job_manager() {
   store: {{image: minio/minio, profiles: {profiles}}}
 "
         );
-        crate::setup_faults::assert_finding("MA031", &[("compose.yaml", &text)], expected);
+        assert_finding("MA031", &[("compose.yaml", &text)], expected);
+
+        let with_script = text.replace("jobmanager", "bin/jobmanager.sh start-foreground");
+        assert_finding("MA031", &[("compose.yaml", &with_script)], expected);
     }
 }

@@ -3,6 +3,7 @@
 
 use crate::chart_cases::{
     CHART, OTHER_FILES, TEMPLATE, accepted_templates, pod, refused_templates,
+    templates_with_missing_map,
 };
 use crate::field_samples::severities;
 use crate::given_files::{repository, validate};
@@ -28,8 +29,14 @@ fn only_the_charts_that_helm_refuses_have_a_finding() {
     for template in refused_templates() {
         assert_eq!(in_chart(&template, &OTHER_FILES), ["error"], "{template}");
     }
+
+    // fctl must see a whole repository to know that no other file has the map.
+    let others = [&OTHER_FILES[..], &[GIT]].concat();
+    for template in templates_with_missing_map() {
+        assert_eq!(in_chart(&template, &others), ["warning"], "{template}");
+    }
     for template in accepted_templates() {
-        assert_eq!(in_chart(&template, &OTHER_FILES), NONE, "{template}");
+        assert_eq!(in_chart(&template, &others), NONE, "{template}");
     }
 }
 

@@ -253,22 +253,6 @@ fn a_template_needs_the_map_of_a_value() {
 
     for (action, other_file, expected) in [
         (READS_KEY, PAGE, MISSING),
-        (
-            "{{ $.Values.flink.tuning.directory | default \"/\" }}",
-            PAGE,
-            MISSING,
-        ),
-        (
-            "{{ if .Values.flink.tuning.enabled }}/a{{ end }}",
-            PAGE,
-            MISSING,
-        ),
-        ("{{ (.Values.flink.tuning).directory }}", PAGE, ""),
-        (
-            "{{ if and .Values.flink.tuning .Values.flink.tuning.enabled }}/a{{ end }}",
-            PAGE,
-            "",
-        ),
         ("{{ .Values.flink.directory }}", PAGE, ""),
         (
             READS_KEY,

@@ -1,6 +1,8 @@
 //! Helm must refuse the charts for which fctl reports CF021, and accept those that look like them.
 
-use crate::chart_cases::{CHART, OTHER_FILES, TEMPLATE, accepted_templates, refused_templates};
+use crate::chart_cases::{
+    CHART, OTHER_FILES, TEMPLATE, accepted_templates, refused_templates, templates_with_missing_map,
+};
 use crate::programs::versions_of;
 use std::fs;
 use std::path::Path;
@@ -36,7 +38,7 @@ fn helm_refuses_the_charts_with_a_finding() {
     OTHER_FILES.into_iter().for_each(write);
 
     for program in versions_of("helm", "helm") {
-        for template in refused_templates() {
+        for template in refused_templates().chain(templates_with_missing_map()) {
             write((TEMPLATE, &template));
             let error = run_template(&program, &chart).expect_err(&template);
             assert!(error.contains(TEMPLATE), "{template}{error}");

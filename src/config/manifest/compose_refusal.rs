@@ -1,5 +1,6 @@
 //! Finds out why Docker Compose refuses a file. Tested with `docker-compose config` of version 2.
 
+use super::arguments::Role;
 use super::compose_fault::Refusal;
 use super::compose_include::{included_files, is_plain_path};
 use super::compose_schema::{schema_refusal, top_level_flink_service};
@@ -299,15 +300,18 @@ pub(super) fn started_with_flink(services: Part<'_>) -> impl Iterator<Item = Par
         .map(|(_, service)| service)
 }
 
-/// The name only decides if the service has no command, or one of its own.
+/// Decides by the service's command. If that names no process of Flink, the service's name decides.
 fn is_job_manager(name: Part<'_>, service: Part<'_>) -> bool {
     let line = command_line(service);
-    match line.split(' ').next() {
-        Some(role) if ROLES.contains(&role) => role != "taskmanager",
-        _ => name
-            .text()
-            .is_some_and(|name| name.replace(['-', '_'], "").contains("jobmanager")),
+    if let Some(role) = line.split(' ').next().filter(|word| ROLES.contains(word)) {
+        return role != "taskmanager";
     }
+    if let Some(role) = started_role(&line) {
+        return role == Role::JobManager;
+    }
+
+    name.text()
+        .is_some_and(|name| name.replace(['-', '_'], "").contains("jobmanager"))
 }
 
 /// The services that only a profile turns on.

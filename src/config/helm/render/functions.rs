@@ -46,7 +46,10 @@ fn choice(name: &str, arguments: &[Value]) -> Option<Value> {
         ("required", [_, given]) | ("deepCopy", [given]) => given,
         ("ternary", [first, _, condition]) if condition.is_true() => first,
         ("ternary", [_, second, _]) => second,
-        ("coalesce", [.., last]) => arguments.iter().find(|a| a.is_true()).unwrap_or(last),
+        ("coalesce", _) => {
+            let first = arguments.iter().find(|argument| argument.is_true());
+            return Some(first.cloned().unwrap_or_default());
+        }
         _ => return None,
     };
     Some(chosen.clone())
@@ -62,7 +65,7 @@ fn condition(name: &str, arguments: &[Value]) -> Option<bool> {
         ("le", [a, b]) => compare(a, b)?.is_le(),
         ("gt", [a, b]) => compare(a, b)?.is_gt(),
         ("ge", [a, b]) => compare(a, b)?.is_ge(),
-        ("has", [item, list]) => list.items()?.iter().any(|other| is_equal(item, other)),
+        ("has", [item, list]) => has_item(list.items()?, item)?,
         ("hasKey", [map, key]) => map.pairs()?.contains_key(key.as_str()?),
         ("contains", [part, text]) => text.as_str()?.contains(part.as_str()?),
         ("hasPrefix", [part, text]) => text.as_str()?.starts_with(part.as_str()?),
@@ -78,6 +81,17 @@ fn condition(name: &str, arguments: &[Value]) -> Option<bool> {
         ("semverCompare", [range, version]) => is_in_range(range.as_str()?, version.as_str()?)?,
         _ => return None,
     })
+}
+
+/// `None` if the result depends on Go's type of a number: `int`, `int64` and `float64` all differ.
+fn has_item(items: &[Value], wanted: &Value) -> Option<bool> {
+    let is_integer = |value: &Value| matches!(value.data, ValueData::Int(_));
+    let is_equal = |item: &&Value| compare(item, wanted) == Some(Ordering::Equal);
+
+    match items.iter().find(is_equal) {
+        Some(item) if is_integer(item) || is_integer(wanted) => None,
+        found => Some(found.is_some()),
+    }
 }
 
 fn compare(a: &Value, b: &Value) -> Option<Ordering> {

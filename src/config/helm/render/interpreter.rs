@@ -44,8 +44,8 @@ impl Output {
 pub(super) struct MissingMap {
     /// `flink.metrics`
     pub(super) path: String,
-    /// `enabled`
-    pub(super) key: String,
+    /// How the template reads it: `.Values.flink.metrics.enabled`, `index .Values.flink.metrics`
+    pub(super) expression: String,
 }
 
 pub(super) struct Interpreter {
@@ -288,6 +288,10 @@ impl Interpreter {
         match first {
             Term::Word(_) if deciding_truth.is_some() => arguments.pop(),
             Term::Word(name) => {
+                if name == "index" && self.missing_map.is_none() {
+                    self.missing_map = indexed_missing_map(rest, &arguments);
+                }
+
                 let result = self.call(name, &arguments)?;
                 if CHANGING_FUNCTIONS.contains(&name.as_str()) {
                     self.store(name, rest.first()?, &result)?;
@@ -370,7 +374,7 @@ impl Interpreter {
             if is_missing && fields[0] == "Values" && self.missing_map.is_none() {
                 self.missing_map = Some(MissingMap {
                     path: fields[1..index].join("."),
-                    key: key.clone(),
+                    expression: format!(".{}", fields[..=index].join(".")),
                 });
             }
             value = value.field(key)?;
@@ -423,6 +427,20 @@ fn lost_object(value: &Value, fields: &[String]) -> Option<&'static str> {
         _ => true,
     };
     is_lost.then_some(object)
+}
+
+/// For the arguments of `index .Values.flink.metrics "enabled"`, if the values lack that map.
+fn indexed_missing_map(terms: &[Term], arguments: &[Value]) -> Option<MissingMap> {
+    let ([Term::Fields(variable, fields), ..], [map, key, ..]) = (terms, arguments) else {
+        return None;
+    };
+    let whole_path = fields.join(".");
+    let path = whole_path.strip_prefix("Values.")?;
+
+    (matches!(map.data, ValueData::Nil) && key.as_str().is_some()).then(|| MissingMap {
+        path: path.to_owned(),
+        expression: format!("index {variable}.{whole_path}"),
+    })
 }
 
 /// True if more than the variable and the argument of the current call refer to its map.

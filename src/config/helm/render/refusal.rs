@@ -192,11 +192,10 @@ fn misplaced_hyphen(action: &str) -> Option<usize> {
 
 /// The first place at which a template reads the key. `None` if only a helper does.
 fn missing_values(template: &str, map: MissingMap) -> Option<(Span, ChartMistake)> {
-    let wanted = format!(".Values.{}.{}", map.path, map.key);
     let place = actions(template).find_map(|action| {
         let name = action
             .code()
-            .find_map(|code| code.matches(&wanted).next())?;
+            .find_map(|code| code.matches(&map.expression).next())?;
         action.place_of(name)
     })?;
     Some((place, ChartMistake::MissingValues(map.path)))

@@ -67,23 +67,28 @@ fn plain_text(name: &str, arguments: &[Value]) -> Option<String> {
         ("trimSuffix", [end, text]) => text.strip_suffix(end).unwrap_or(text).to_owned(),
         ("trimPrefix", [start, text]) => text.strip_prefix(start).unwrap_or(text).to_owned(),
         ("trimAll", [marks, text]) => text.trim_matches(|c| marks.contains(c)).to_owned(),
-        ("base", [""]) => UNKNOWN_VALUE.to_owned(),
-        ("base", [path]) => path
-            .rsplit('/')
-            .find(|name| !name.is_empty())
-            .unwrap_or("/")
-            .to_owned(),
+        ("base", [path]) => return Some(last_name(path).to_owned()),
         _ => return None,
     };
 
     // A part of an unknown text is unknown, too.
-    let cuts_unknown =
-        texts.last()?.contains(UNKNOWN_VALUE) && !result.contains(UNKNOWN_VALUE) && name != "base";
+    let cuts_unknown = texts.last()?.contains(UNKNOWN_VALUE) && !result.contains(UNKNOWN_VALUE);
     Some(if cuts_unknown {
         UNKNOWN_VALUE.to_owned()
     } else {
         result
     })
+}
+
+/// Sprig's `base`. The name is known even if the directories in front of it are not.
+fn last_name(path: &str) -> &str {
+    // Users can fill in an empty path.
+    if path.is_empty() {
+        return UNKNOWN_VALUE;
+    }
+
+    let mut names = path.rsplit('/');
+    names.find(|name| !name.is_empty()).unwrap_or("/")
 }
 
 fn replaced(text: &Value, old: &str, new: &Value) -> Option<TracedText> {
