@@ -137,7 +137,7 @@ fn elsewhere(
         .entry(severity, entry, message)
         .note(format!("only in Flink {}", releases.describe()));
     let Some(key) = current_key else {
-        finding.help(deletion_text(subject, &entry.key));
+        finding.help(deletion_text(subject, &entry.key, releases));
         return;
     };
 
@@ -239,7 +239,10 @@ const SUCCESSORS: [(&str, &str); 4] = [
 ];
 
 /// "delete the option: Flink 2.0 has none that replaces it"
-fn deletion_text(subject: &Subject<'_>, key: &str) -> String {
+fn deletion_text(subject: &Subject<'_>, key: &str, releases: Releases) -> String {
+    if let Some(first) = releases.first().filter(|first| *first > subject.version()) {
+        return format!("delete the option: it needs Flink {first} or later");
+    }
     if key == "cluster.evenly-spread-out-slots" {
         return "delete the option; in place of `true`, write `taskmanager.load-balance.mode: SLOTS`".to_owned();
     }

@@ -18,6 +18,7 @@ use crate::flink::memory::is_replaced_buffer_count;
 use crate::flink::restart::StrategyName;
 use crate::flink::starts::{Mistake, Starter};
 use crate::flink::target::Deployment;
+use crate::flink::version::ALL;
 use crate::flink::{Version, convert, options};
 use crate::report::Severity;
 use std::collections::{BTreeMap, BTreeSet};
@@ -63,7 +64,8 @@ Write the value as the finding says.
 ## Flink versions
 All. The types are those of the Flink version. The ZooKeeper timeouts are durations from 1.20 on. In durations, Flink
 accepts `m` for minutes from 1.15 on, and ISO-8601 from 2.1 on. If a script of the repository uses its own build of Flink
-(`flink-dist/target`), an unknown value of an enum option is an info, unless it looks like a typing error or a container gets the file.",
+(`flink-dist/target`), an unknown value of an enum option is an info, unless it looks like a typing error or a container gets the file.
+A value of a later Flink version is an info, too, if the options are a part of another file that names no version.",
     check: Check::Config(check),
 };
 
@@ -208,6 +210,17 @@ fn report(
     use_: Use,
 ) {
     let shown = subject.shown(entry);
+    if let Some(first) = first_version_with_choice(subject, spec, entry) {
+        let message = format!(
+            "`{shown}` is a valid value for `{}` only from Flink {first} on, and this file names no version",
+            entry.key
+        );
+        findings
+            .value(Severity::Info, entry, message)
+            .help("name the version with --flink-version");
+        return;
+    }
+
     let (severity, consequence) = consequence(subject, spec, use_);
     let advice =
         advice_for_off(spec, &entry.text()).or_else(|| advice_for_unit(subject, spec, entry));
@@ -222,6 +235,25 @@ fn report(
         )
         .note(safe_reason(subject, entry, why))
         .help(advice.unwrap_or_else(|| example(spec, subject.version())));
+}
+
+/// The first later Flink version that has this value of an enum. `None` if the version is known, or
+/// if the options are a whole file: Flink 2 does not read `flink-conf.yaml`.
+fn first_version_with_choice(subject: &Subject<'_>, spec: &Spec, entry: &Entry) -> Option<Version> {
+    if spec.kind != Type::Enum || subject.is_release_sure() || !subject.target.is_part {
+        return None;
+    }
+
+    let has_choice = |version: &Version| {
+        catalogue::find_option(spec.key, *version).is_some_and(|later| {
+            later.kind == Type::Enum
+                && convert::check_value(&later, &entry.raw, *version, subject.target.reader).is_ok()
+        })
+    };
+    let mut later = ALL
+        .into_iter()
+        .filter(|version| *version > subject.version());
+    later.find(has_choice)
 }
 
 /// Empty if the reason quotes a part of a value that has a secret.

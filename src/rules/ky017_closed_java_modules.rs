@@ -84,9 +84,9 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         format!("delete this line, which replaces the `{OPENS}` options of the image, and give the container the flags in the variable JVM_ARGS")
     } else if subject.config.get("env.java.opts.all").is_none() && subject.config.get("env.java.opts").is_some() {
         // A new `env.java.opts.all` would turn these flags off.
-        format!("add the `{OPENS}` options from the configuration file in the image to `env.java.opts`")
+        format!("add the `{OPENS}` options from the file that comes with Flink to `env.java.opts`")
     } else {
-        format!("copy the `{OPENS}` options of `env.java.opts.all` from the configuration file in the image")
+        format!("copy the `{OPENS}` options of `env.java.opts.all` from the file that comes with Flink")
     });
 }
 

@@ -241,7 +241,12 @@ fn check_declared_version(subject: &Subject<'_>, object: &Object, findings: &mut
     let is_of_flink = |image: &ImageVersion| {
         image.is_official || image.image.starts_with("flink:") && image.java.is_some()
     };
-    let image = object.image_version().filter(is_of_flink);
+    // Skaffold and kustomize replace a name such as `flink`.
+    let is_replaced =
+        |image: &ImageVersion| image.is_latest() && subject.target.started.may_get_other_image;
+    let image = object
+        .image_version()
+        .filter(|image| is_of_flink(image) && !is_replaced(image));
     let image_version = image.as_ref().and_then(named_version);
     if let (Some(image), Some(version)) = (&image, image_version)
         && version != declared

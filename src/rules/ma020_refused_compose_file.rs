@@ -27,7 +27,7 @@ Compose files that start Flink:
 - Docker Compose cannot read a value: a duration without a valid unit, `2Gi` or `500m` as for Kubernetes, a port such as `80811`,
   an unknown `condition`, `restart: false`, or a number without quotes in `user`.
 - A service uses a service, a volume or a network that the file does not define: in `depends_on`, `links`,
-  `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of a file beside or above it can use
+  `volumes_from`, `extends`, `network_mode`, `volumes` or `networks`. A file in the `include` of another one can use
   the names of other files. A name counts as defined if an included file has it as a key, or if fctl cannot read an included file.
   For a service with `profiles`, this is a warning: Compose only refuses the file with that profile.
 - Services wait for each other in `depends_on`.

@@ -15,7 +15,8 @@ pub(super) static RULE: Rule = Rule {
 Compose files, and the repository around them:
 
 - A service mounts a jar into `/opt/flink/lib`, and the Git repository does not have it. The rule is silent if `.gitignore`
-  hides the jar, or if a script, a build or a page can download jars.
+  hides the jar, or if a script, a build or a page can download jars. A connector still counts if no script, build or page names it or
+  mentions the download of a jar. What a Dockerfile downloads does not reach the host.
 - A service gets a `.sql` file or a job for PyFlink, from a volume or its Dockerfile, or a command submits it. That file needs a
   jar that no file of the repository names: a connector (Kafka, JDBC, Elasticsearch, CDC, Doris, StarRocks, Iceberg, Paimon), a format
   (Avro, ORC, Parquet), the driver of MySQL or PostgreSQL, Hadoop for Iceberg, Paimon (tried up to 1.3), ORC or Parquet, or a plugin for a

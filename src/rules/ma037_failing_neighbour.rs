@@ -19,13 +19,15 @@ The other services of a compose file that starts Flink:
 - `minio/mc` has the tag `latest`, and runs `mc config host add`. MinIO removed that command in May 2025.
 - `mysql` has the tag `latest`, `lts`, `8`, or 8.4 and later, and gets `--default-authentication-plugin`.
 - `postgres` has the tag `latest`, `alpine`, or 18 and later, a volume at `/var/lib/postgresql/data`, and no `PGDATA`.
+- A service waits until ZooKeeper is healthy, and the health check needs the answer to `ruok`. The image is `zookeeper` from 3.6 on,
+  or `confluentinc/cp-zookeeper` from 5.4 on. The rule is silent if the service can get another list of allowed commands.
 
-The fact about PostgreSQL comes from the start script of its image, and the others from public bug reports.
+The facts about PostgreSQL and `ruok` come from the start scripts of the images, and the others from public bug reports.
 fctl asks no registry. The rule leaves out services with `build`, `extends` or `pull_policy`, and files that another compose file can
 override. A service with `profiles` only counts if the JobManager has profiles, and the service has all of them.
 
 ## Why it matters
-The file still works for its author, who has the old images. For the next user, the jobs have no Kafka, database or bucket.
+The file can still work for its author, who has the old images. For the next user, the jobs have no Kafka, database or bucket.
 
 ## Example
 ```yaml
@@ -68,6 +70,10 @@ const fn message_and_help(fault: NeighbourFault) -> (&'static str, &'static str)
         NeighbourFault::RemovedMysqlOption => (
             "MySQL 8.4 has removed `--default-authentication-plugin`: with a newly pulled image, the database exits",
             "use the image `mysql:8.0`",
+        ),
+        NeighbourFault::RefusedRuok => (
+            "ZooKeeper does not allow `ruok` by default: this health check never passes, and the services that wait for it do not start",
+            "replace `ruok` by `srvr`, and check the answer with `grep Mode`",
         ),
         NeighbourFault::OldPostgresVolume => (
             "PostgreSQL 18 and later refuse a volume at /var/lib/postgresql/data: with a newly pulled image, the database exits",

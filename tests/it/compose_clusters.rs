@@ -30,14 +30,11 @@ fn a_restarted_application_needs_high_availability() {
     let job = ("src/main/java/wren/Count.java", JOB);
     assert_eq!(count("HA029:", &compose, &[job]), 1);
     assert_eq!(count("HA029:", &compose, &[]), 0);
-    assert_eq!(
-        count(
-            "HA029:",
-            &compose,
-            &[job, ("compose.override.yaml", "services: {}")]
-        ),
-        0
-    );
+    for (service, expected) in [("boss", 0), ("shop", 1)] {
+        let text = format!("services: {{{service}: {{restart: 'no'}}}}");
+        let files = [job, ("compose.override.yaml", &text)];
+        assert_eq!(count("HA029:", &compose, &files), expected, "{service}");
+    }
 
     for (old, new) in [
         ("always", "'no'"),

@@ -336,10 +336,8 @@ fn the_total_size_can_come_from_elsewhere() {
 
     assert_eq!(in_compose("KY008", &with_placeholder, &[]), NONE);
     assert_eq!(in_compose("KY008", &with_anchor, &[]), NONE);
-    assert_eq!(
-        in_compose("KY008", &compose, &[("compose.override.yaml", "")]),
-        NONE
-    );
+    let override_file = ("compose.override.yaml", "services: {taskmanager: {}}");
+    assert_eq!(in_compose("KY008", &compose, &[override_file]), NONE);
 }
 
 #[test]

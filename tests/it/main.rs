@@ -33,6 +33,7 @@ mod compose_services;
 mod connectors;
 mod container_parts;
 mod database_jobs;
+mod deciding_files;
 mod default_images;
 mod deploy_steps;
 mod deployment_images;

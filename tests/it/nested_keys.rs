@@ -154,7 +154,7 @@ fn other_files_and_volumes_can_change_the_service() {
     let log_file = "volumes: ['./log.properties:/opt/flink/conf/log4j-console.properties']";
     assert_eq!(worst(log_file, &[]).as_deref(), Some("error"));
     assert_eq!(worst("volumes_from: [settings]", &[]), None);
-    let override_file = [("compose.override.yaml", "services: {}")];
+    let override_file = [("compose.override.yaml", "services: {jobmanager: {}}")];
     assert_eq!(worst("", &override_file).as_deref(), Some("info"));
 }
 

@@ -2,8 +2,8 @@
 
 use crate::fctl::run;
 use crate::flink::{Cluster, Setup};
-use crate::machine::{Dir, Process, get, port, runs_in_its_own_network, wait};
-use crate::zk::Ensemble;
+use crate::machine::{Dir, Process, ask, get, port, runs_in_its_own_network, wait};
+use crate::zk::{DEFAULT_COMMANDS, Ensemble};
 use std::time::Duration;
 
 /// The rules that `fctl validate` finds in the configuration of a JobManager.
@@ -295,5 +295,21 @@ fn a_job_manager_without_its_log_file_writes_only_errors() {
             !log.contains("granted leadership"),
             "Flink {release}: {log}"
         );
+    }
+}
+
+/// MA037 reports a health check with `ruok`, and recommends `srvr`.
+#[test]
+#[ignore = "needs ZooKeeper: tests/run live"]
+fn zookeeper_refuses_ruok_by_default() {
+    for (version, allows_ruok) in [("3.4.14", true), ("3.5.10", false), ("3.9.5", false)] {
+        let zookeeper = Ensemble::start(version, 1, DEFAULT_COMMANDS);
+        let answer = |command: &[u8]| {
+            let bytes = ask(zookeeper.servers[0].port, command).expect("an answer");
+            String::from_utf8_lossy(&bytes).into_owned()
+        };
+
+        assert_eq!(answer(b"ruok\n").contains("imok"), allows_ruok, "{version}");
+        assert!(answer(b"srvr\n").contains("Mode"), "{version}");
     }
 }

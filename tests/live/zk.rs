@@ -30,6 +30,9 @@ pub(crate) struct Ensemble {
     roles: Vec<&'static str>,
 }
 
+/// With this as its further lines, a server has no list of allowed commands.
+pub(crate) const DEFAULT_COMMANDS: &str = "# default commands";
+
 impl Ensemble {
     /// One server of a release.
     pub(crate) fn single(version: &str) -> Self {
@@ -81,6 +84,22 @@ impl Ensemble {
         ensemble
     }
 
+    /// The lines of zoo.cfg that do not depend on the other servers.
+    fn own_config(&self, home: &std::path::Path, port: &str) -> String {
+        let commands = if self.extra == DEFAULT_COMMANDS {
+            ""
+        } else {
+            "4lw.commands.whitelist=srvr,cons\n"
+        };
+
+        format!(
+            "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir={}\nadmin.enableServer=false\n{commands}\
+             maxClientCnxns=0\nminSessionTimeout=2000\nmaxSessionTimeout=60000\n{}\n",
+            home.display(),
+            self.extra.replace("@PORT@", port)
+        )
+    }
+
     /// Starts one server (again).
     pub(crate) fn launch(&mut self, index: usize) {
         let count = self.servers.len();
@@ -89,12 +108,7 @@ impl Ensemble {
         std::fs::create_dir_all(&home).expect("a directory");
         std::fs::write(home.join("myid"), server.id.to_string()).expect("a file");
         let port = server.port.to_string();
-        let mut config = format!(
-            "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir={}\nadmin.enableServer=false\n4lw.commands.whitelist=srvr,cons\n\
-             maxClientCnxns=0\nminSessionTimeout=2000\nmaxSessionTimeout=60000\n{}\n",
-            home.display(),
-            self.extra.replace("@PORT@", &port)
-        );
+        let mut config = self.own_config(&home, &port);
         if !self.roles.is_empty() {
             let _ = writeln!(config, "standaloneEnabled=false");
             let servers = self.servers.iter().zip(&self.peers).zip(&self.roles);

@@ -16,7 +16,7 @@ use std::sync::Arc;
 pub(super) fn complete_services(
     file: &ConfigFile,
     manifest: &mut Manifest,
-    is_overridden: impl Fn() -> bool,
+    is_flink_overridden: impl Fn() -> bool,
 ) {
     for inner in &mut manifest.inner {
         complete_processes(file, inner);
@@ -25,7 +25,7 @@ pub(super) fn complete_services(
 
         let mut entries = inner.config.entries.iter();
         let has_uri = entries.any(|entry| entry.text().contains("://"));
-        if inner.service().is_some() && has_uri && is_overridden() {
+        if inner.service().is_some() && has_uri && is_flink_overridden() {
             forget_plugins(inner);
         }
 
@@ -36,7 +36,7 @@ pub(super) fn complete_services(
             .any(|p| p.is_restarted && p.role == Role::Application);
         inner.started.may_be_overridden = inner.service().is_some()
             && (is_restarted || depends_on_image_file(inner))
-            && is_overridden();
+            && is_flink_overridden();
     }
 }
 

@@ -18,13 +18,14 @@ use super::hidden_defaults::hidden_defaults;
 use super::hidden_jars::{lacks_flink, lacks_flink_jars};
 use super::idle_entrypoint::{ending_default_command, idle_entrypoint};
 use super::included_files::IncludingFile;
+use super::including_files::is_included;
 use super::inherited_fault::is_based_on_flink;
 use super::job_checks::find_job_fault;
 use super::job_code::JobCode;
 use super::job_directory::job_directory_fault;
 use super::listed_file::is_listed;
 use super::merged_compose::{
-    is_included_from_above, is_used_alone, may_be_overridden, may_get_more_services,
+    has_override_file, is_used_alone, may_be_overridden, may_get_more_services, may_get_other_keys,
 };
 use super::missing_jars::missing_jar;
 use super::missing_paths::{
@@ -74,10 +75,17 @@ pub(super) fn remove_refuted_faults(
         let service = fault.built_service.as_deref();
         service.is_none_or(|service| is_based_on_flink(text.file, service, &fault.kind))
     };
+    let is_flink_overridden = LazyCell::new(|| {
+        *is_overridden
+            && path
+                .as_deref()
+                .is_some_and(|path| may_override_flink(path, bounds))
+    });
     let is_true = |fault: &ContainerFault| {
-        let can_be_removed = || match &path {
-            Some(path) if is_only_about_flink(&fault.kind) => {
-                *is_overridden && may_override_flink(path, bounds)
+        let can_be_removed = || match (&fault.kind, &path) {
+            (kind, _) if is_only_about_flink(kind) => *is_flink_overridden,
+            (FaultKind::FailingNeighbour(_), Some(path)) => {
+                has_override_file(path, bounds, |_| true) || may_get_other_keys(path, bounds)
             }
             _ => *is_overridden,
         };
@@ -85,7 +93,7 @@ pub(super) fn remove_refuted_faults(
             && !may_include_name(text, path.as_deref(), &fault.kind)
     };
 
-    complete_services(text.file, manifest, || *is_overridden);
+    complete_services(text.file, manifest, || *is_flink_overridden);
     add_replaced_scripts(text.file, manifest);
     manifest.inner.retain_mut(|inner| {
         let had_faults = !inner.started.faults.is_empty();
@@ -186,7 +194,7 @@ fn is_only_compose_file(file: &ConfigFile, path: &Path) -> bool {
         })
         && JobCode::around(file).cluster_directories.len() <= 1
         && !may_get_more_services(path, bounds)
-        && !is_included_from_above(path, bounds)
+        && !is_included(path, bounds)
 }
 
 /// False if the files around a compose file refute a fault, or if the fault needs them and `path` is

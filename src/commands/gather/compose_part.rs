@@ -3,7 +3,8 @@
 use super::containers::read_text;
 use super::files_around::{any_file_around, files_around, is_script, is_yaml};
 use super::included_files::{IncludingFile, has_key};
-use super::merged_compose::{is_included_from_above, merged_from_root, starts_alone};
+use super::including_files::is_included;
+use super::merged_compose::{merged_from_root, starts_alone};
 use super::project_files::root_above;
 use super::repository_lines::has_line;
 use crate::config::manifest::{ContainerFault, FaultKind, Refusal, file_name};
@@ -112,5 +113,5 @@ pub(super) fn is_defined_elsewhere(path: &Path, name: &str, bounds: &Bounds) -> 
         || files_around(path, bounds, is_other_yaml)
             .any(|(other, text)| defines_name(&other, &text))
         || is_defined_in_merged_file()
-        || is_included_from_above(path, bounds)
+        || is_included(path, bounds)
 }

@@ -23,7 +23,7 @@ pub(super) fn describe_image(
     target: &mut Target,
 ) {
     let bounds = &file.bounds;
-    target.started.may_get_other_image = may_replace_image(manifest, bounds);
+    target.started.may_get_other_image = may_replace_image(manifest, object, bounds);
     target.started.shows_all_plugins =
         !target.started.may_get_other_image && !may_get_other_plugins(manifest, object, bounds);
 

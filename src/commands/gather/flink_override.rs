@@ -2,7 +2,7 @@
 //! server or a database.
 
 use super::containers::services_of;
-use super::merged_compose::{has_override_file, may_be_changed_by_others};
+use super::merged_compose::{has_override_file, may_get_other_keys};
 use crate::config::manifest::{FaultKind, contains_any};
 use crate::io::Bounds;
 use std::path::Path;
@@ -37,5 +37,5 @@ pub(super) fn may_override_flink(path: &Path, bounds: &Bounds) -> bool {
         contains_any(&text.to_lowercase(), &["extends", "flink", "include"])
             || contains_any(text, &names)
     };
-    has_override_file(path, bounds, concerns_flink) || may_be_changed_by_others(path, bounds)
+    has_override_file(path, bounds, concerns_flink) || may_get_other_keys(path, bounds)
 }

@@ -465,7 +465,9 @@ fn has_other_cluster(project: &ProjectFiles) -> bool {
 pub(super) fn without_block_comments(text: &str) -> String {
     let mut is_comment = false;
     let code = text.lines().filter(|line| {
-        is_comment |= line.trim_start().starts_with("/*");
+        // `/*+` begins a hint of SQL, which can set options.
+        let start = line.trim_start();
+        is_comment |= start.starts_with("/*") && !start.starts_with("/*+");
         let is_code = !is_comment;
         is_comment &= !line.contains("*/");
         is_code

@@ -4,7 +4,7 @@ use super::cache::Cache;
 use super::files_around::{
     MOST_FILES, any_file_around, files_around, files_in, is_script, is_yaml,
 };
-use super::project_files::{ProjectFiles, root_above};
+use super::project_files::root_above;
 use super::small_file::read_text;
 use crate::config::manifest::{contains_any, read_services};
 use crate::io::Bounds;
@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 /// networks.
 pub(super) fn may_get_more_services(path: &Path, bounds: &Bounds) -> bool {
     has_override_file(path, bounds, |_| true)
-        || is_merged_by(path, bounds, |text| {
+        || is_merged_by(path, bounds, names_several_files, |text| {
             has_key(text, &["include:", "extends:"])
         })
 }
@@ -24,7 +24,8 @@ pub(super) fn may_get_more_services(path: &Path, bounds: &Bounds) -> bool {
 /// True if another file can change the services of a compose file. A plain `include` leaves them as
 /// they are.
 pub(super) fn may_be_overridden(path: &Path, bounds: &Bounds) -> bool {
-    has_override_file(path, bounds, |_| true) || may_be_changed_by_others(path, bounds)
+    has_override_file(path, bounds, |_| true)
+        || may_be_changed_by(path, bounds, names_several_files)
 }
 
 /// True if Docker Compose finds an override file beside a compose file, and `counts` accepts its text.
@@ -40,10 +41,35 @@ pub(super) fn has_override_file(
     any_file_around(path, bounds, is_override, counts)
 }
 
-/// True if a command, `extends` or `include` can change the services of a compose file.
-pub(super) fn may_be_changed_by_others(path: &Path, bounds: &Bounds) -> bool {
+/// True if a command, `extends` or `include` can change the keys of a service. A command cannot if
+/// its other files only add services.
+pub(super) fn may_get_other_keys(path: &Path, bounds: &Bounds) -> bool {
+    let is_unseen = |name: &str| {
+        let other = path.with_file_name(name);
+        name.contains('/') || !bounds.contain(&other) || !other.is_file()
+    };
+    let names_unseen_file = |line: &str| yaml_names(line).any(is_unseen);
+
+    // A script can collect the files in several lines.
+    let may_name_services = LazyCell::new(|| {
+        let adds_file = |line: &str| {
+            line.contains("-f ") && names_unseen_file(line)
+                || contains_any(line, &["-f $", "-f \"$"])
+        };
+        shares_service_names(path, bounds)
+            || any_file_around(path, bounds, is_script, |text| text.lines().any(adds_file))
+    });
+
+    may_be_changed_by(path, bounds, |line| {
+        names_several_files(line)
+            && (line.contains('$') || names_unseen_file(line) || *may_name_services)
+    })
+}
+
+/// True if `extends`, `include`, or a line that `is_merging` accepts can change a compose file.
+fn may_be_changed_by(path: &Path, bounds: &Bounds, is_merging: impl Fn(&str) -> bool) -> bool {
     let has_namesakes = LazyCell::new(|| shares_service_names(path, bounds));
-    is_merged_by(path, bounds, |text| {
+    is_merged_by(path, bounds, is_merging, |text| {
         let has_long_form = || has_key(text, &["- path:", "path:", "project_directory:"]);
         has_key(text, &["extends:"])
             || has_key(text, &["include:"]) && (has_long_form() || *has_namesakes)
@@ -76,14 +102,19 @@ fn shares_service_names(path: &Path, bounds: &Bounds) -> bool {
     others.any(|(other, text)| !names_in(other, &text).is_disjoint(&own))
 }
 
-/// True if a compose file is an override file itself, or if a command can merge it with others.
-/// Another file that names it counts, too, if `uses_named_files` accepts the text of that file.
-fn is_merged_by(path: &Path, bounds: &Bounds, uses_named_files: impl Fn(&str) -> bool) -> bool {
+/// True if a compose file is an override file itself, or if `is_merging` accepts a line with its
+/// name. Another file that names it counts, too, if `uses_named_files` accepts that file's text.
+fn is_merged_by(
+    path: &Path,
+    bounds: &Bounds,
+    is_merging: impl Fn(&str) -> bool,
+    uses_named_files: impl Fn(&str) -> bool,
+) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let merges_it = |text: &str| {
         let joined = text.replace("\\\n", " ");
         let mut lines = joined.lines().filter(|line| line.contains(&*name));
-        text.contains(&*name) && (uses_named_files(text) || lines.any(names_several_files))
+        text.contains(&*name) && (uses_named_files(text) || lines.any(&is_merging))
     };
     let can_merge = |other: &Path| {
         other != path && (is_yaml(other) || is_script(other) || other.ends_with(".env"))
@@ -139,40 +170,6 @@ fn files_of_compose_command(command: &str) -> Vec<&str> {
         .collect()
 }
 
-/// True if a compose file beside a file, or in a directory above, has it in its `include`.
-pub(super) fn is_included_from_above(path: &Path, bounds: &Bounds) -> bool {
-    const MOST_LEVELS: usize = 6;
-
-    let levels = bounds.levels(path.parent().unwrap_or(path));
-    levels.take(MOST_LEVELS).any(|level| {
-        let relative = path.strip_prefix(level).unwrap_or(path).to_string_lossy();
-        // A name without a directory is also the end of other paths.
-        let names_it = |line: &str| {
-            let mut words = line.split([' ', '"', '\'', ',', '[', ']']);
-            relative.contains('/') && line.contains(&*relative)
-                || words.any(|word| word.trim_start_matches("./") == relative)
-        };
-        let includes_it = |text: String| {
-            let mut lines = text
-                .lines()
-                .skip_while(|line| !line.starts_with("include:"))
-                .take_while(|line| {
-                    line.starts_with("include:")
-                        || !line.starts_with(|c: char| c.is_alphabetic() || c == '.')
-                });
-            lines.any(|line| names_it(line) && !line.trim_start().starts_with('#'))
-        };
-
-        let files = ProjectFiles::directly_in(level).files;
-        files
-            .iter()
-            .filter(|other| is_yaml(other))
-            .take(MOST_FILES)
-            .filter_map(|other| read_text(other))
-            .any(includes_it)
-    })
-}
-
 /// True for a line that gives several files to Docker Compose. A link in Markdown has two names, too.
 fn names_several_files(line: &str) -> bool {
     const MERGING_WORDS: [&str; 9] = [
@@ -182,9 +179,7 @@ fn names_several_files(line: &str) -> bool {
     let is_link = line.contains("](") && !contains_any(line, &["-f ", "--file", "COMPOSE_FILE"]);
     // A line can name one file twice, as in `test -f compose.yaml || echo compose.yaml is missing`.
     let has_two_names = |text: &str| {
-        let words = text.split([' ', '\t', '"', '\'', ':', ';', ',', '=']);
-        let paths = words.filter(|word| contains_any(word, &[".yml", ".yaml"]));
-        let mut names = paths.map(|path| path.trim_start_matches("./"));
+        let mut names = yaml_names(text);
         names.next().is_some_and(|first| {
             first.matches(".yml").count() + first.matches(".yaml").count() > 1
                 || names.any(|other| other != first)
@@ -195,6 +190,12 @@ fn names_several_files(line: &str) -> bool {
     let mut parts = line.split('`').flat_map(|part| part.split("&&"));
     let is_about_merging = contains_any(&line.to_lowercase(), &MERGING_WORDS);
     !is_link && has_two_names(line) && (is_about_merging || parts.any(has_two_names))
+}
+
+fn yaml_names(line: &str) -> impl Iterator<Item = &str> {
+    let words = line.split([' ', '\t', '"', '\'', '`', ':', ';', ',', '=']);
+    let paths = words.filter(|word| contains_any(word, &[".yml", ".yaml"]));
+    paths.map(|path| path.trim_start_matches("./"))
 }
 
 /// True if a script or a page starts a compose file without others.

@@ -10,6 +10,7 @@ use super::job_placement::JobPlacement;
 use super::misplaced_connector::mounted_as_plugin;
 use super::missing_paths::is_missing_file;
 use super::project_files::{ProjectFiles, is_tracked, repository_root, skip_for_submodules};
+use super::unexplained_copy::is_missing_connector;
 use crate::config::Span;
 use crate::config::dockerfile::GivenFile;
 use crate::config::manifest::{
@@ -63,7 +64,11 @@ fn missing_mount(
     let volumes = services.iter().flat_map(|service| volumes_in_lib(service));
     let jars = volumes.filter(|volume| volume.source.ends_with(".jar"));
     let kind = |source, others| FaultKind::MissingJar { source, others };
-    first_missing(file, path, jars, kind).filter(|_| !may_fetch_jars(file))
+    let is_missing = |source: &str| {
+        is_missing_file(path, source, &file.bounds) && !may_fetch_jars(file)
+            || is_missing_connector(path, source, &file.bounds)
+    };
+    first_missing(file, path, jars, is_missing, kind)
 }
 
 /// Reports mounted files with these extensions that are not there. MA017 reports the program of a
@@ -81,7 +86,8 @@ fn missing_mounted_job(
             .filter(|volume| service.variables.command.first() != Some(&volume.target))
     });
     let jobs = volumes.filter(|volume| has_extension(Path::new(&volume.source), extensions));
-    let fault = first_missing(file, path, jobs, |source, others| {
+    let is_missing = |source: &str| is_missing_file(path, source, &file.bounds);
+    let fault = first_missing(file, path, jobs, is_missing, |source, others| {
         FaultKind::MissingMountedJob { source, others }
     })?;
     match &fault.kind {
@@ -129,6 +135,7 @@ fn first_missing<'a>(
     file: &ConfigFile,
     path: &Path,
     volumes: impl Iterator<Item = &'a GivenFile>,
+    is_missing: impl Fn(&str) -> bool,
     kind: fn(String, usize) -> FaultKind,
 ) -> Option<ContainerFault> {
     /// Each check reads the files around, so only some sources are checked.
@@ -147,7 +154,7 @@ fn first_missing<'a>(
     let missing: Vec<&GivenFile> = beside
         .into_values()
         .take(MOST_SOURCES)
-        .filter(|own| is_missing_file(path, &own.source, &file.bounds) && !is_in_git(&own.source))
+        .filter(|own| is_missing(&own.source) && !is_in_git(&own.source))
         .collect();
 
     let text = (!missing.is_empty()).then(|| read_text(path))??;

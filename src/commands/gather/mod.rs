@@ -58,6 +58,7 @@ mod ignored_lines;
 mod image_files;
 mod image_source;
 mod included_files;
+mod including_files;
 mod inherited_fault;
 mod jar_paths;
 mod jar_sources;

@@ -1,23 +1,23 @@
-//! Finds files that a Dockerfile copies, and that only their author has.
+//! Finds files that a Dockerfile copies or a service mounts, and that only their author has.
 
 use super::cache::Cache;
 use super::containers::{DescribedContainer, read_text};
-use super::copy_source::{is_plain_source, is_written_file, path_in_context};
+use super::copy_source::{is_build_output, is_plain_source, is_written_file, path_in_context};
 use super::created_paths::is_template_of;
 use super::files_around::{has_extension, is_yaml};
 use super::jar_sources::may_fetch_jars;
 use super::job_code::is_build_file;
 use super::missing_paths::exists_from_root;
+use super::plain_path::normalized;
 use super::project_files::{ProjectFiles, is_tracked, root_above, skip_for_submodules};
 use crate::config::dockerfile::{BuiltImage, is_dockerfile_name};
-use crate::config::manifest::{ImageFault, contains_any, file_name, shell_in_copy};
-use crate::io::{self, ConfigFile};
+use crate::config::manifest::{ImageFault, artifact_of, contains_any, file_name, shell_in_copy};
+use crate::io::{self, Bounds, ConfigFile};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// Each check searches the text of the repository, so further missing files are not checked.
 const MOST_SOURCES: usize = 5;
-
-static KNOWN: Cache<PathBuf, Option<FileOrigins>> = Cache::new();
 
 /// Reports the first missing source of a `COPY`, if nothing says where it comes from. `file` is the
 /// compose file.
@@ -34,7 +34,7 @@ pub(super) fn unexplained_copy(
             && !exists_from_root(&container.path, source)
     };
     let is_explained = |source: &str| {
-        let origins = KNOWN.get(root.to_owned(), || FileOrigins::read(root));
+        let origins = FileOrigins::of(root);
         Option::as_ref(&origins)
             .is_none_or(|origins| origins.explain(file_name(source.trim_end_matches('/'))))
             // A script can clone or generate a directory above it.
@@ -51,7 +51,9 @@ pub(super) fn unexplained_copy(
     let sources = container.built_image.as_ref()?.needed_sources();
     let mut missing = sources.filter(is_missing).take(MOST_SOURCES);
     let source = missing
-        .find(|source| !is_explained(source) && !is_in_git(source))?
+        .find(|source| {
+            (!is_explained(source) || is_unexplained_connector(root, source)) && !is_in_git(source)
+        })?
         .clone();
     (!skip_for_submodules(root)).then_some(ImageFault::UnexplainedCopy { source })
 }
@@ -84,7 +86,7 @@ pub(super) fn copy_without_source(
             })
     };
     let is_unexplained = |source: &&String| {
-        let origins = KNOWN.get(root.to_owned(), || FileOrigins::read(root));
+        let origins = FileOrigins::of(root);
         let is_explained = Option::as_ref(&origins)
             .is_none_or(|origins| origins.explain_path(source))
             || source.ends_with(".jar") && may_fetch_jars(file);
@@ -98,6 +100,41 @@ pub(super) fn copy_without_source(
         .find(is_unexplained)?
         .clone();
     (!skip_for_submodules(root)).then_some(ImageFault::UnexplainedCopy { source })
+}
+
+/// True for a missing connector that a service mounts, if nothing says where it comes from. Git can
+/// ignore the jar. `path` is the real path of the compose file, and `source` begins there.
+pub(super) fn is_missing_connector(path: &Path, source: &str, bounds: &Bounds) -> bool {
+    let wanted = normalized(&path.with_file_name(source));
+    root_above(path, bounds).is_some_and(|root| {
+        wanted.starts_with(root)
+            && wanted.symlink_metadata().is_err()
+            && !exists_from_root(path, source)
+            && is_unexplained_connector(root, source)
+            && !skip_for_submodules(root)
+    })
+}
+
+/// True if the repository at `root` neither names this connector nor tells people to download one.
+/// The build of a job and the downloads of a Dockerfile can explain other jars, but not this one.
+fn is_unexplained_connector(root: &Path, source: &str) -> bool {
+    const BEGINNINGS: [&str; 4] = [
+        "flink-connector-",
+        "flink-sql-connector-",
+        "iceberg-flink-runtime-",
+        "paimon-flink-",
+    ];
+
+    let name = file_name(source);
+    let is_connector =
+        name.ends_with(".jar") && BEGINNINGS.iter().any(|start| name.starts_with(start));
+    if !is_connector || is_build_output(source) {
+        return false;
+    }
+
+    Option::as_ref(&FileOrigins::of(root)).is_some_and(|origins| {
+        !origins.mentions_download && !origins.text.contains(artifact_of(name))
+    })
 }
 
 /// True if a file or directory of a repository has this name, or Git's index contains the name.
@@ -133,9 +170,16 @@ struct FileOrigins {
     /// All lines that can say where a file comes from.
     text: String,
     builds_jars: bool,
+    /// True if one of those lines is about the download of a jar.
+    mentions_download: bool,
 }
 
 impl FileOrigins {
+    fn of(root: &Path) -> Arc<Option<Self>> {
+        static KNOWN: Cache<PathBuf, Option<FileOrigins>> = Cache::new();
+        KNOWN.get(root.to_owned(), || Self::read(root))
+    }
+
     /// `None` if the repository is too large, or can get files whose names it does not show.
     fn read(root: &Path) -> Option<Self> {
         let (mut file_names, mut text) = (Vec::new(), String::new());
@@ -145,10 +189,12 @@ impl FileOrigins {
         }
 
         let builds_jars = file_names.iter().any(|name| is_build_file(Path::new(name)));
+        let mentions_download = text.to_lowercase().lines().any(is_about_download);
         (!text.lines().any(copies_unnamed_files)).then_some(Self {
             file_names,
             text,
             builds_jars,
+            mentions_download,
         })
     }
 
@@ -205,7 +251,25 @@ fn origin_lines<'a>(name: &str, content: &'a str) -> impl Iterator<Item = &'a st
     })
 }
 
+/// True for "download the connectors", `wget $url/$name.jar` and the like. `line` is in lower case.
+fn is_about_download(line: &str) -> bool {
+    const SOURCES: [&str; 5] = [
+        "copy-dependencies",
+        "dependency:copy",
+        "maven central",
+        "maven2",
+        "mvnrepository",
+    ];
+    // The last word is Chinese for "download".
+    const ACTIONS: [&str; 5] = ["curl", "download", "urlretrieve", "wget", "下载"];
+
+    let is_about_jar = contains_any(line, &["connector", "dependenc", "jar", "lib"]);
+    let links_to_jar = line.contains("://") && line.contains("jar");
+    contains_any(line, &SOURCES) || links_to_jar || is_about_jar && contains_any(line, &ACTIONS)
+}
+
 fn copies_unnamed_files(line: &str) -> bool {
-    contains_any(line, &["rsync ", "tar -x", "tar x", "unzip "])
+    let unpacks_only_data = line.contains(".csv.");
+    contains_any(line, &["rsync ", "tar -x", "tar x", "unzip "]) && !unpacks_only_data
         || line.contains("cp ") && contains_any(line, &["$", "*", " -R", " -a", " -r"])
 }

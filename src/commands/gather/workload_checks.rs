@@ -215,14 +215,30 @@ pub(super) fn may_get_other_plugins(manifest: &Path, object: &Object, bounds: &B
     })
 }
 
-/// True if kustomize or yq can replace the image of a FlinkDeployment.
-pub(super) fn may_replace_image(manifest: &Path, bounds: &Bounds) -> bool {
+/// True if kustomize, Skaffold or yq can replace the image of a FlinkDeployment.
+pub(super) fn may_replace_image(manifest: &Path, object: &Object, bounds: &Bounds) -> bool {
+    // Skaffold can build an image with the name `flink`. Other names lead to a Dockerfile anyway.
+    let official_name = object
+        .image
+        .as_ref()
+        .filter(|_| object.has_official_image());
+    let is_built_by_skaffold = |text: &str| {
+        let name = official_name.and_then(|image| image.text.split(':').next());
+        let is_artifact = |line: &str| {
+            let value = line.split_once("image:").map_or("", |(_, rest)| rest);
+            let artifact = value.split([' ', '"', '\'']).find(|word| !word.is_empty());
+            artifact.is_some() && artifact == name
+        };
+        text.contains("apiVersion: skaffold/") && text.lines().any(is_artifact)
+    };
+
     Project::around(manifest, bounds).is_some_and(|project| {
         project.files.iter().any(|(path, text)| {
             kustomize::is_kustomization(path)
                 && text.contains("images:")
                 && text.contains("configurations:")
                 || contains_any(text, &YQ_IMAGE_TEXTS)
+                || is_built_by_skaffold(text)
         })
     })
 }

@@ -43,7 +43,7 @@ pub(super) fn unchecked_health(root: Part<'_>) -> Vec<ContainerFault> {
 }
 
 /// For each service, the first one that waits until it is healthy, and the place of the condition.
-fn first_dependents(root: Part<'_>) -> HashMap<&str, (&str, Span)> {
+pub(super) fn first_dependents(root: Part<'_>) -> HashMap<&str, (&str, Span)> {
     let mut dependents = HashMap::new();
     for (name, service) in pairs(root, "services") {
         for (awaited, dependency) in pairs(service, "depends_on") {
@@ -64,7 +64,7 @@ fn first_dependents(root: Part<'_>) -> HashMap<&str, (&str, Span)> {
 }
 
 /// The program and the arguments that Docker runs for a `healthcheck`.
-fn test_words(check: Part<'_>) -> Option<Vec<String>> {
+pub(super) fn test_words(check: Part<'_>) -> Option<Vec<String>> {
     let items: Vec<&str> = match check.get("test")?.text() {
         Some(line) => vec!["CMD-SHELL", line],
         None => list(check, "test").map(Part::text).collect::<Option<_>>()?,

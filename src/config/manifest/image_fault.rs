@@ -113,4 +113,6 @@ pub enum NeighbourFault {
     /// From version 18 on, the start script of `postgres` refuses a volume at the old directory for
     /// data: see pull request 1259 of docker-library/postgres.
     OldPostgresVolume,
+    /// The health check waits for `imok`. ZooKeeper 3.5 and later only answer `srvr` by default.
+    RefusedRuok,
 }

@@ -166,6 +166,7 @@ mod workload_fault;
 mod workload_fields;
 mod workload_refusal;
 mod wrong_container;
+mod zookeeper_health;
 
 pub use allowed_words::RefusedWord;
 pub use argument_secrets::argument_secrets;

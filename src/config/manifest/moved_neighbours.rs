@@ -5,6 +5,7 @@ use super::compose_refusal::started_with_flink;
 use super::container_fault::{ContainerFault, FaultKind};
 use super::failing_neighbours::failing_neighbour;
 use super::image::known_text;
+use super::zookeeper_health::refused_ruok;
 use crate::config::source::Span;
 use crate::config::yaml::document::Part;
 
@@ -35,6 +36,7 @@ pub(super) fn moved_neighbours(root: Part<'_>) -> Vec<ContainerFault> {
     let mut faults: Vec<_> = of_bitnami(&images)
         .into_iter()
         .chain(of_minio(&images))
+        .chain(refused_ruok(root, &pulled))
         .collect();
     let failing: Vec<_> = pulled.into_iter().filter_map(failing_neighbour).collect();
     for first in &failing {

@@ -146,15 +146,34 @@ fn meant_option(name: &str) -> Option<(String, &'static str)> {
     if name == "FLINK_CONF_FILE" || name == "FLINK_PROPERTY" {
         return Some((String::new(), ""));
     }
-    if let Some(option) = name.strip_prefix(PROPERTIES) {
-        let option = option.strip_prefix('_')?.replace('_', ".");
-        // `jobmanager.rpc.address` is reported where it is missing.
-        return (option != "jobmanager.rpc.address").then_some((option, ""));
+    if let Some(rest) = name.strip_prefix(PROPERTIES) {
+        return option_behind_properties(rest.strip_prefix('_')?);
     }
 
     let is_read = name == "TASK_MANAGER_NUMBER_OF_TASK_SLOTS";
-    let letters = name.strip_prefix("FLINK_").unwrap_or(name).replace('_', "");
-    let mut known = VARIABLES.into_iter().filter(|_| !is_read);
+    known_option(name.strip_prefix("FLINK_").unwrap_or(name)).filter(|_| !is_read)
+}
+
+/// The option and its default for the `name` behind `FLINK_PROPERTIES_`. The option is empty if its
+/// key is not known.
+fn option_behind_properties(name: &str) -> Option<(String, &'static str)> {
+    let option = name.replace('_', ".");
+    // This option is reported where it is missing.
+    if option.eq_ignore_ascii_case("jobmanager.rpc.address") {
+        return None;
+    }
+
+    // Capitals do not show where the key of an option has hyphens or capitals of its own.
+    if name.contains(|c: char| c.is_ascii_lowercase()) {
+        Some((option, ""))
+    } else {
+        Some(known_option(name).unwrap_or_default())
+    }
+}
+
+fn known_option(name: &str) -> Option<(String, &'static str)> {
+    let letters = name.replace('_', "");
+    let mut known = VARIABLES.into_iter();
     let (_, option, default) = known.find(|(variable, _, _)| *variable == letters)?;
     Some((option.to_owned(), default))
 }
