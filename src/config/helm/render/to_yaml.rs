@@ -60,7 +60,8 @@ fn write_value(out: &mut TracedText, value: &Value, column: usize) {
                 write_value(out, item, column + 2);
             }
         }
-        ValueData::Text(text) if text.as_str().contains('\n') => {
+        // Helm quotes a text that ends with a blank, even if it has several lines.
+        ValueData::Text(text) if text.as_str().contains('\n') && !text.as_str().ends_with(' ') => {
             let content = text.as_str().trim_end_matches('\n');
             let has_line_end = content.len() < text.as_str().len();
             out.push(if has_line_end { "|\n" } else { "|-\n" }, value.origin);
