@@ -13,7 +13,7 @@ use super::env_file::{missing_env_file, published_secret};
 use super::failing_build::{check_builds, other_version};
 use super::file_text::FileText;
 use super::files_around::{any_file_around, is_script};
-use super::flink_override::{is_only_about_flink, may_override_flink};
+use super::flink_override::{is_only_about_flink, may_change_flink_service};
 use super::hidden_defaults::hidden_defaults;
 use super::hidden_jars::{lacks_flink, lacks_flink_jars};
 use super::idle_entrypoint::{ending_default_command, idle_entrypoint};
@@ -25,7 +25,7 @@ use super::job_code::JobCode;
 use super::job_directory::job_directory_fault;
 use super::listed_file::is_listed;
 use super::merged_compose::{
-    has_override_file, is_used_alone, may_be_overridden, may_get_more_services, may_get_other_keys,
+    is_used_alone, may_be_overridden, may_change_own_service, may_get_more_services,
 };
 use super::missing_jars::missing_jar;
 use super::missing_paths::{
@@ -79,13 +79,13 @@ pub(super) fn remove_refuted_faults(
         *is_overridden
             && path
                 .as_deref()
-                .is_some_and(|path| may_override_flink(path, bounds))
+                .is_some_and(|path| may_change_flink_service(path, bounds))
     });
     let is_true = |fault: &ContainerFault| {
         let can_be_removed = || match (&fault.kind, &path) {
             (kind, _) if is_only_about_flink(kind) => *is_flink_overridden,
             (FaultKind::FailingNeighbour(_), Some(path)) => {
-                has_override_file(path, bounds, |_| true) || may_get_other_keys(path, bounds)
+                may_change_own_service(path, bounds, |_| true)
             }
             _ => *is_overridden,
         };

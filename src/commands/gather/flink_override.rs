@@ -2,7 +2,7 @@
 //! server or a database.
 
 use super::containers::services_of;
-use super::merged_compose::{has_override_file, may_get_other_keys};
+use super::merged_compose::may_change_own_service;
 use crate::config::manifest::{FaultKind, contains_any};
 use crate::io::Bounds;
 use std::path::Path;
@@ -26,7 +26,7 @@ pub(super) const fn is_only_about_flink(kind: &FaultKind) -> bool {
 
 /// True if another file can change a service of Flink. An override file counts if it mentions Flink or
 /// such a service, or if it reads a further file. `path` is the real path of the compose file.
-pub(super) fn may_override_flink(path: &Path, bounds: &Bounds) -> bool {
+pub(super) fn may_change_flink_service(path: &Path, bounds: &Bounds) -> bool {
     let services = services_of(path, bounds);
     let of_flink = services.iter().filter(|service| {
         service.role.is_some() || service.image.is_some() || service.has_official_image
@@ -37,5 +37,5 @@ pub(super) fn may_override_flink(path: &Path, bounds: &Bounds) -> bool {
         contains_any(&text.to_lowercase(), &["extends", "flink", "include"])
             || contains_any(text, &names)
     };
-    has_override_file(path, bounds, concerns_flink) || may_get_other_keys(path, bounds)
+    may_change_own_service(path, bounds, concerns_flink)
 }

@@ -10,7 +10,7 @@ use crate::io::Bounds;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-/// `path` is the real path of the compose file.
+/// True if another file has the compose file in its `include`. `path` is a real path.
 pub(super) fn is_included(path: &Path, bounds: &Bounds) -> bool {
     static KNOWN: Cache<PathBuf, HashSet<PathBuf>> = Cache::new();
 

@@ -29,11 +29,7 @@ pub(super) fn may_be_overridden(path: &Path, bounds: &Bounds) -> bool {
 }
 
 /// True if Docker Compose finds an override file beside a compose file, and `counts` accepts its text.
-pub(super) fn has_override_file(
-    path: &Path,
-    bounds: &Bounds,
-    counts: impl Fn(&str) -> bool,
-) -> bool {
+fn has_override_file(path: &Path, bounds: &Bounds, counts: impl Fn(&str) -> bool) -> bool {
     let is_override = |other: &Path| {
         let name = other.file_name().unwrap_or_default().to_string_lossy();
         other.parent() == path.parent() && name.contains("compose.override")
@@ -41,9 +37,14 @@ pub(super) fn has_override_file(
     any_file_around(path, bounds, is_override, counts)
 }
 
-/// True if a command, `extends` or `include` can change the keys of a service. A command cannot if
-/// its other files only add services.
-pub(super) fn may_get_other_keys(path: &Path, bounds: &Bounds) -> bool {
+/// True if another file can change a service that the compose file itself defines. Unlike
+/// [`may_be_overridden`], this leaves out a command whose other files only add services, and an
+/// override file whose text `counts` does not accept.
+pub(super) fn may_change_own_service(
+    path: &Path,
+    bounds: &Bounds,
+    counts: impl Fn(&str) -> bool,
+) -> bool {
     let is_unseen = |name: &str| {
         let other = path.with_file_name(name);
         name.contains('/') || !bounds.contain(&other) || !other.is_file()
@@ -60,10 +61,11 @@ pub(super) fn may_get_other_keys(path: &Path, bounds: &Bounds) -> bool {
             || any_file_around(path, bounds, is_script, |text| text.lines().any(adds_file))
     });
 
-    may_be_changed_by(path, bounds, |line| {
+    let merges_same_service = |line: &str| {
         names_several_files(line)
             && (line.contains('$') || names_unseen_file(line) || *may_name_services)
-    })
+    };
+    has_override_file(path, bounds, counts) || may_be_changed_by(path, bounds, merges_same_service)
 }
 
 /// True if `extends`, `include`, or a line that `is_merging` accepts can change a compose file.

@@ -33,7 +33,12 @@ pub(super) fn unexplained_copy(
             && path.is_some_and(|path| path.starts_with(root) && path.symlink_metadata().is_err())
             && !exists_from_root(&container.path, source)
     };
-    let is_explained = |source: &str| {
+    let may_have_origin = |source: &str| {
+        // The reasons below hold for most jars, but not for a connector that nothing names.
+        if is_unexplained_connector(root, source) {
+            return false;
+        }
+
         let origins = FileOrigins::of(root);
         Option::as_ref(&origins)
             .is_none_or(|origins| origins.explain(file_name(source.trim_end_matches('/'))))
@@ -51,9 +56,7 @@ pub(super) fn unexplained_copy(
     let sources = container.built_image.as_ref()?.needed_sources();
     let mut missing = sources.filter(is_missing).take(MOST_SOURCES);
     let source = missing
-        .find(|source| {
-            (!is_explained(source) || is_unexplained_connector(root, source)) && !is_in_git(source)
-        })?
+        .find(|source| !may_have_origin(source) && !is_in_git(source))?
         .clone();
     (!skip_for_submodules(root)).then_some(ImageFault::UnexplainedCopy { source })
 }
