@@ -3,7 +3,8 @@
 use super::job_options::{JobOption, KEY_BEGINNINGS, option_faults};
 pub use super::sql::QueryText;
 use super::sql::{
-    SqlToken, flink_statements, iceberg_faults, public_passwords, set_statements, syntax_faults,
+    SqlToken, flink_statements, iceberg_faults, insert_beginnings, insert_faults,
+    partition_functions, partition_words, public_passwords, set_statements, syntax_faults,
     table_faults, tokens, unread_table,
 };
 use super::{Version, pyflink};
@@ -59,6 +60,10 @@ impl JobLanguage {
 
         let mut of_syntax = syntax_faults(&statements, versions);
         of_syntax.extend(unread_table(text, &parts).map(|place| (place, SqlFault::UnreadTable)));
+        if !versions.is_empty() {
+            let places = partition_functions(&parts).into_iter();
+            of_syntax.extend(places.map(|place| (place, SqlFault::PartitionFunction)));
+        }
         // A file with only `SET` has no other place for the info about an unknown version.
         if self == Self::Sql && versions.is_empty() && statements.is_empty() {
             let first = options.first();
@@ -66,10 +71,21 @@ impl JobLanguage {
         }
 
         let of_tables = table_faults(text, &parts, &statements, versions);
+        // A missing comma also changes the number of columns.
+        let lacks_comma = of_syntax
+            .iter()
+            .any(|(_, fault)| *fault == SqlFault::MissingComma);
+        let of_inserts = if lacks_comma {
+            Vec::new()
+        } else {
+            insert_faults(text, &parts, versions)
+        };
+
         let faults = [
             with_kind(of_python, FaultKind::Python),
             with_kind(of_syntax, FaultKind::Sql),
             with_kind(of_tables, FaultKind::Table),
+            with_kind(of_inserts, FaultKind::Insert),
             with_kind(iceberg_faults(&statements), FaultKind::Catalog),
             with_kind(option_faults(&options, versions), FaultKind::JobOption),
             with_kind(public_passwords(&statements), FaultKind::SecretVariable),
@@ -89,8 +105,11 @@ impl JobLanguage {
             let of_sql = set_statements(&parts).into_iter();
             harmless.extend(of_sql.flat_map(|statement| statement.harmless_places));
             harmless.extend(self.options_in_code(text).iter().map(|option| option.place));
+            harmless.extend(insert_beginnings(&parts));
+            harmless.extend(partition_words(&parts));
         }
         harmless.sort_unstable();
+        harmless.dedup();
 
         let hidden = match self {
             Self::Python => pyflink::possible_secrets(text),

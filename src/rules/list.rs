@@ -149,6 +149,7 @@ pub static RULES: &[&Rule] = &[
     &super::ma043_failing_sql::RULE,
     &super::ma044_refused_table::RULE,
     &super::ma045_refused_catalog::RULE,
+    &super::ma046_refused_insert::RULE,
     &super::rs001_disabled_restart::RULE,
     &super::rs002_implicit_strategy::RULE,
     &super::rs003_no_default_restart::RULE,

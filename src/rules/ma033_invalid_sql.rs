@@ -17,6 +17,7 @@ Each `.sql` file and the strings of each job for PyFlink, if you name the file o
 - In `CREATE TABLE` with a common `'connector'` of Flink, the name of a column or of a field in a `ROW` is a reserved word.
 - Such a table lacks a comma between two columns or options, or has one behind the last.
 - Such a table has `WATERMARK FOR` a column with a number or a text.
+- A table with any connector or none has a function in `PARTITIONED BY`, such as `days(time)`, and options in `WITH`.
 - An `INSERT` or a view has a reserved word behind `AS`. It must read a table of the same file for Kafka, Kinesis, Pulsar or
   generated data. Other statements can be meant for a database.
 
@@ -75,6 +76,10 @@ fn message_and_help(fault: &SqlFault) -> (String, &'static str) {
         SqlFault::WatermarkWithoutTime => (
             "a watermark needs a column with a timestamp: Flink refuses the table".to_owned(),
             "add a column with a new name, such as `row_time AS TO_TIMESTAMP(text)` or from Flink 1.13 on `row_time AS TO_TIMESTAMP_LTZ(millis, 3)`, and use it on both sides of `AS` in the watermark",
+        ),
+        SqlFault::PartitionFunction => (
+            refused("`PARTITIONED BY` can only have names of columns"),
+            "add a column such as `event_day DATE`, fill it in the `INSERT`, and name it here; for a hidden partition of Iceberg, create the table with Spark or Trino",
         ),
         SqlFault::LastComma => (refused("a comma ends this list"), "delete the comma"),
         SqlFault::UnreadTable => (

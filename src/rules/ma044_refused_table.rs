@@ -11,8 +11,8 @@ pub(super) static RULE: Rule = Rule {
     summary: "A table of Flink SQL has an option or a primary key that its connector refuses",
     explain: "\
 ## What it checks
-The same tables as MA033, in `.sql` files and in jobs for PyFlink. A primary key must end with `NOT ENFORCED`. For the connectors
-`kafka`, `upsert-kafka` and `jdbc`, the rule also reports:
+The same tables as MA033, in `.sql` files and in jobs for PyFlink. A primary key must end with `NOT ENFORCED`, and a table for
+`filesystem` cannot have options such as `s3.endpoint`. For the connectors `kafka`, `upsert-kafka` and `jdbc`, the rule also reports:
 
 - A key that is nearly right, such as `table_name`, or `group.id` without `properties.` in front of it.
 - An option of a format with the wrong beginning. Beside `'value.format' = 'json'`, these options begin with `value.json.`.
@@ -88,6 +88,10 @@ fn message_and_help(fault: &TableFault) -> (String, String) {
         TableFault::ContraryOptions => (
             "`fail-on-missing-field` and `ignore-parse-errors` cannot both be true".to_owned(),
             "delete this option to skip wrong messages, or the other one to let the job fail at them".to_owned(),
+        ),
+        TableFault::OptionForS3 => (
+            "a table for `filesystem` cannot have options for S3".to_owned(),
+            "move them into the configuration of the JobManager and the TaskManagers, as `s3.endpoint`, `s3.access-key`, `s3.secret-key` and `s3.path.style.access`".to_owned(),
         ),
         TableFault::EnforcedKey => (
             "this primary key lacks `NOT ENFORCED`".to_owned(),

@@ -188,6 +188,7 @@ mod ma042_unusable_table_storage;
 mod ma043_failing_sql;
 mod ma044_refused_table;
 mod ma045_refused_catalog;
+mod ma046_refused_insert;
 mod merged_findings;
 mod misread;
 pub mod mitigations;

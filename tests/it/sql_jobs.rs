@@ -54,7 +54,9 @@ fn each_mistake_has_one_finding_that_its_help_removes() {
         warning MA033: `count` is a reserved word: Flink refuses the statement
           write the name in backticks, here and in each table, query, key or watermark that has it
         warning MA033: `value` is a reserved word: Flink refuses the statement
-          write the name in backticks, here and in each table, query, key or watermark that has it"#]]
+          write the name in backticks, here and in each table, query, key or watermark that has it
+        warning MA033: `PARTITIONED BY` can only have names of columns: Flink refuses the statement
+          add a column such as `event_day DATE`, fill it in the `INSERT`, and name it here; for a hidden partition of Iceberg, create the table with Spark or Trino"#]]
     .assert_eq(&all.join("\n"));
 }
 

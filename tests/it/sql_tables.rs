@@ -67,6 +67,8 @@ fn a_message_quotes_no_key_that_can_contain_a_password() {
     for (key, secret) in [
         ("sasl.password wren", "wren"),
         ("ssl.key.password.h7Kq2", "h7Kq2"),
+        ("ssl.key.password.wren", "wren"),
+        ("sasl.jaas.config=wren", "wren"),
     ] {
         let sql = create_table("KAFKA format=json ssl.a=b other=c").replace("other", key);
         let found = findings(&[("a.sql", &sql), CONFIG]);

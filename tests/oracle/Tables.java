@@ -12,9 +12,9 @@ import java.util.TreeSet;
 /**
  * Asks the factories of Flink SQL about the options of tables. It connects to nothing.
  *
- * <p>Standard input, a question a line: `options NAME` or a statement that creates the table `t`. Standard output,
- * a line each: all keys of the connector or format with that name, or whether a job can read and write the table, as two words
- * that are each `yes` or `no`. Standard error has the causes.
+ * <p>Standard input, a question a line: `options NAME`, a statement that creates the table `t`, or `job` and statements with `; `
+ * between them. Standard output, a line each: all keys of the connector or format with that name; whether a job can read and write the
+ * table, as two words that are each `yes` or `no`; or `yes` if Flink can plan the last statement of the job, and else the cause.
  */
 public final class Tables {
     private static final String TABLE = "org.apache.flink.table.";
@@ -24,16 +24,14 @@ public final class Tables {
         PrintStream answers = System.out;
         System.setOut(System.err);
 
-        Class<?> settings = Class.forName(TABLE + "api.EnvironmentSettings");
-        Object defaults = call(settings.getMethod("newInstance").invoke(null), "build");
-        Object tables = Class.forName(TABLE + "api.TableEnvironment").getMethod("create", settings).invoke(null, defaults);
-
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, "UTF-8"));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             if (line.startsWith("options ")) {
                 answers.println(String.join(" ", keysOf(line.substring("options ".length()))));
+            } else if (line.startsWith("job ")) {
+                answers.println(plan(line.substring("job ".length()).split("; ")));
             } else {
-                answers.println(plan(tables, line, "SELECT a FROM t") + " " + plan(tables, line, "INSERT INTO t VALUES (1)"));
+                answers.println(canPlan(line, "SELECT a FROM t") + " " + canPlan(line, "INSERT INTO t VALUES (1)"));
             }
         }
         System.exit(0);
@@ -64,11 +62,29 @@ public final class Tables {
         return keys;
     }
 
-    private static String plan(Object tables, String creation, String job) throws Exception {
-        Method execute = tables.getClass().getMethod("executeSql", String.class);
-        execute.invoke(tables, "DROP TABLE IF EXISTS t");
+    private static String canPlan(String creation, String job) throws Exception {
+        String answer = plan(creation, job);
+        System.err.println(answer);
+        return answer.equals("yes") ? "yes" : "no";
+    }
+
+    private static String plan(String... statements) throws Exception {
+        Class<?> settings = Class.forName(TABLE + "api.EnvironmentSettings");
+        Object defaults = call(settings.getMethod("newInstance").invoke(null), "build");
+        Object tables = Class.forName(TABLE + "api.TableEnvironment").getMethod("create", settings).invoke(null, defaults);
+
+        String job = statements[statements.length - 1];
         try {
-            execute.invoke(tables, creation);
+            for (int index = 0; index < statements.length - 1; index++) {
+                // Only the SQL client knows `SET`.
+                if (statements[index].startsWith("SET ")) {
+                    String[] parts = statements[index].split("'");
+                    Object config = call(tables, "getConfig");
+                    config.getClass().getMethod("set", String.class, String.class).invoke(config, parts[1], parts[3]);
+                    continue;
+                }
+                tables.getClass().getMethod("executeSql", String.class).invoke(tables, statements[index]);
+            }
             Object details = Array.newInstance(Class.forName(TABLE + "api.ExplainDetail"), 0);
             tables.getClass().getMethod("explainSql", String.class, details.getClass()).invoke(tables, job, details);
             return "yes";
@@ -77,8 +93,7 @@ public final class Tables {
             while (cause.getCause() != null) {
                 cause = cause.getCause();
             }
-            System.err.println("refused: " + cause.toString().replace('\n', ' '));
-            return "no";
+            return cause.toString().replace('\n', ' ');
         }
     }
 }

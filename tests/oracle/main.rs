@@ -30,6 +30,8 @@ mod helm_actions;
 mod host_names;
 mod iceberg_catalogs;
 mod images;
+#[path = "../it/insert_cases.rs"]
+mod insert_cases;
 mod jars;
 mod job_options;
 mod jobs;

@@ -1,11 +1,13 @@
-//! Compares MA044 with the oldest and the newest connectors. `UPDATE_EXPECT=1` writes the table of
+//! Compares MA044 and MA046 with the oldest and the newest connectors. `UPDATE_EXPECT=1` writes the table of
 //! their options.
 
 use crate::ask;
+use crate::insert_cases::{QUERIES, SINKS, SOURCES, insert_fault, job_text};
 use crate::jars::{class_path, class_path_of};
 use crate::table_cases::{create_table, table_cases};
 use expect_test::expect_file;
-use fctl::config::manifest::KAFKA_METADATA;
+use fctl::config::manifest::{InsertFault, KAFKA_METADATA, REQUIRE_ON_CONFLICT};
+use fctl::flink::Version;
 use std::collections::BTreeSet;
 
 /// A release of Flink, with the jars of connectors and formats that it gets.
@@ -26,6 +28,18 @@ const NEWEST: Setup = (
         "flink-connector-jdbc-mysql-4.0.0-2.0",
         "flink-sql-avro-2.3.0",
         "flink-sql-connector-kafka-5.0.0-2.2",
+        "flink-sql-parquet-2.3.0",
+        "hadoop-client-api-3.4.2",
+    ],
+);
+
+const WITH_CDC: Setup = (
+    "1.20.5",
+    &[
+        "flink-connector-jdbc-3.3.0-1.20",
+        "flink-sql-connector-mysql-cdc-3.5.0",
+        "flink-sql-connector-postgres-cdc-3.5.0",
+        "mysql-connector-java-8.0.27",
     ],
 );
 
@@ -134,4 +148,102 @@ fn the_table_has_the_options_of_the_jars() {
         }
     }
     expect_file!["../../src/flink/sql/table_options.tsv"].assert_eq(&text);
+}
+
+fn plan_jobs(setup: Setup, jobs: &[String]) -> Vec<String> {
+    let questions: Vec<String> = jobs.iter().map(|job| format!("job {job}")).collect();
+    ask_tables(setup, &questions)
+}
+
+/// Fails unless fctl reports each job, and Flink refuses it for the same reason.
+fn assert_refused(setup: Setup, version: Version, jobs: &[String]) {
+    for (job, answer) in jobs.iter().zip(plan_jobs(setup, jobs)) {
+        let reasons = match insert_fault(job, version).expect(job) {
+            InsertFault::ColumnCount { .. } => &["Different number of columns"][..],
+            InsertFault::UnhandledConflict { .. } => &["Please specify an ON CONFLICT"],
+            InsertFault::Updates { .. } => {
+                &["support consuming update", "please declare primary key"]
+            }
+        };
+        let is_same = reasons.iter().any(|reason| answer.contains(reason));
+        assert!(is_same, "Flink {}: {job}\n{answer}", setup.0);
+    }
+}
+
+fn assert_accepted(setup: Setup, jobs: &[String]) {
+    for (job, answer) in jobs.iter().zip(plan_jobs(setup, jobs)) {
+        assert_eq!(answer, "yes", "Flink {}: {job}", setup.0);
+    }
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run kafka"]
+fn flink_refuses_each_reported_insert() {
+    for (setup, version) in [(OLDEST, Version::V1_12), (NEWEST, Version::V2_3)] {
+        let mut jobs = Vec::new();
+        for query in QUERIES {
+            for source in SOURCES {
+                jobs.extend(SINKS.map(|sink| job_text(source, query, sink)));
+            }
+        }
+
+        jobs.retain(|job| insert_fault(job, version).is_some());
+        assert!(jobs.len() > 100);
+        assert_refused(setup, version, &jobs);
+    }
+
+    let only_in_newest = [
+        job_text("KAFKA format=maxwell-json", QUERIES[0], "KAFKA format=avro"),
+        job_text(
+            SOURCES[2],
+            QUERIES[0],
+            "connector=filesystem path=/b format=parquet",
+        ),
+    ];
+    assert_refused(NEWEST, Version::V2_3, &only_in_newest);
+
+    let server = "hostname=a username=a password=a database-name=a table-name=a";
+    let sources = ["mysql-cdc", "postgres-cdc schema-name=a slot.name=a"];
+    let jobs = sources.map(|name| {
+        job_text(
+            &format!("KEY connector={name} {server}"),
+            QUERIES[0],
+            "JDBC",
+        )
+    });
+    assert_refused(WITH_CDC, Version::V1_20, &jobs);
+}
+
+#[test]
+#[ignore = "needs Flink's jars: tests/run kafka"]
+fn flink_accepts_an_insert_that_follows_the_help() {
+    const WINDOWED: &str = "SELECT a, COUNT(*) FROM s GROUP BY a, TUMBLE(p, INTERVAL '1' MINUTE)";
+
+    let (appending, updating) = SINKS.split_at(3);
+    let mut jobs = Vec::from_iter(
+        appending
+            .iter()
+            .map(|sink| job_text(SOURCES[0], WINDOWED, sink)),
+    );
+    for sink in updating {
+        jobs.push(job_text(SOURCES[0], QUERIES[2], sink));
+        jobs.push(job_text("KEY UPSERT", QUERIES[0], sink));
+        jobs.push(job_text("KEY KAFKA format=debezium-json", QUERIES[0], sink));
+    }
+    for setup in [OLDEST, NEWEST] {
+        assert_accepted(setup, &jobs);
+    }
+
+    let copying = ["KEY JDBC", "KEY UPSERT"].map(|sink| job_text(SOURCES[0], QUERIES[0], sink));
+    assert_accepted(("2.2.1", NEWEST.1), &copying);
+    assert_accepted(
+        NEWEST,
+        &copying
+            .clone()
+            .map(|job| job + " ON CONFLICT DO DEDUPLICATE"),
+    );
+    assert_accepted(
+        NEWEST,
+        &copying.map(|job| format!("SET '{REQUIRE_ON_CONFLICT}' = 'false'; {job}")),
+    );
 }

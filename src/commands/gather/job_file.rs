@@ -10,7 +10,9 @@ use super::file_text::{FileText, LoadedConfigs};
 use super::project_versions::{is_unpacked_flink, project_versions};
 use super::repository_lines::has_line;
 use crate::cli::shared::TargetArgs;
-use crate::config::manifest::{ContainerFault, FaultKind, Manifest, contains_any, file_name};
+use crate::config::manifest::{
+    ContainerFault, FaultKind, InsertFault, Manifest, REQUIRE_ON_CONFLICT, contains_any, file_name,
+};
 use crate::config::{Source, decode};
 use crate::error::Error;
 use crate::flink::job_file::{JobLanguage, QueryText};
@@ -76,10 +78,15 @@ pub(super) fn load(
         None => scope.map_or_else(|| ALL.to_vec(), |scope| versions_in(&scope, language)),
     };
     let mut faults = language.find_faults(&content, &versions);
-    if faults.iter().any(lacks_part_of_table)
+    if faults.iter().any(needs_whole_table)
         && completes_table(file, &language.table_names(&content))
     {
-        faults.retain(|fault| !lacks_part_of_table(fault));
+        faults.retain(|fault| !needs_whole_table(fault));
+    }
+    if faults.iter().any(lacks_on_conflict)
+        && has_line(file, |line| line.contains(REQUIRE_ON_CONFLICT))
+    {
+        faults.retain(|fault| !lacks_on_conflict(fault));
     }
     if file.by_walk && faults.is_empty() {
         return Vec::new();
@@ -98,8 +105,20 @@ pub(super) fn load(
     )
 }
 
-const fn lacks_part_of_table(fault: &ContainerFault) -> bool {
-    matches!(&fault.kind, FaultKind::Table(mistake) if mistake.is_about_missing_part())
+/// True if the fault only holds for a table as its `CREATE TABLE` has it.
+const fn needs_whole_table(fault: &ContainerFault) -> bool {
+    match &fault.kind {
+        FaultKind::Table(mistake) => mistake.is_about_missing_part(),
+        FaultKind::Insert(_) => true,
+        _ => false,
+    }
+}
+
+const fn lacks_on_conflict(fault: &ContainerFault) -> bool {
+    matches!(
+        fault.kind,
+        FaultKind::Insert(InsertFault::UnhandledConflict { .. })
+    )
 }
 
 /// True if a line of the repository can add options or a primary key to one of the tables.

@@ -9,7 +9,7 @@ use super::job_option_fault::{JobOptionFault, OptionMistake};
 use super::probe::ClosedPort;
 use super::python_fault::PythonFault;
 use super::secret_variable::SecretVariable;
-use super::sql_fault::{CatalogFault, SqlFault, TableFault};
+use super::sql_fault::{CatalogFault, InsertFault, SqlFault, TableFault};
 use super::submission::JobClient;
 use super::wait_fault::{HealthCheck, WaitFailure, Waiter};
 use super::workload_fault::{AddressMistake, WorkloadFault};
@@ -73,6 +73,7 @@ pub enum FaultKind {
     Sql(SqlFault),
     Table(TableFault),
     Catalog(CatalogFault),
+    Insert(InsertFault),
     JobOption(JobOptionFault),
     /// A service mounts the jar `source` and `others` more, which the repository does not have.
     MissingJar {

@@ -261,7 +261,10 @@ pub use service_command::OWNER_PROGRAMS;
 pub use service_link::add_callers;
 pub use shared_mounts::shared_mount_paths;
 pub use snippet::is_snippet;
-pub use sql_fault::{CatalogFault, KAFKA_METADATA, KeyCorrection, SqlFault, TableFault, TableUse};
+pub use sql_fault::{
+    AppendingSink, CatalogFault, InsertFault, KAFKA_METADATA, KeyCorrection, REQUIRE_ON_CONFLICT,
+    SqlFault, TableFault, TableUse, UpdateCause,
+};
 pub use started::{AbsentFile, OldOperator, OwnImage, StartedProcesses};
 pub use submission::{
     JarJob, JobClient, SubmitCommand, jars_added_to_lib, runs_python_behind_exec, shell_line,

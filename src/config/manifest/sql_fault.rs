@@ -9,6 +9,8 @@ pub enum SqlFault {
     LastComma,
     /// `WATERMARK FOR` names a column with a number or a text.
     WatermarkWithoutTime,
+    /// `PARTITIONED BY` has a function such as `days(time)`.
+    PartitionFunction,
     /// The statements were not checked.
     UnknownVersion,
     /// The brackets or quotes of a table are not paired.
@@ -43,6 +45,8 @@ pub enum TableFault {
     },
     /// `ignore-parse-errors` and `fail-on-missing-field` are both true.
     ContraryOptions,
+    /// A table for `filesystem` has an option such as `s3.endpoint`.
+    OptionForS3,
     /// A primary key lacks `NOT ENFORCED`.
     EnforcedKey,
     /// A table for `kafka` has a primary key, and a format without updates.
@@ -119,4 +123,42 @@ pub enum CatalogFault {
     },
     /// `catalog-impl` is set, too.
     TypeBesideClass,
+}
+
+/// Why the query of an `INSERT` does not fit `table`.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum InsertFault {
+    /// The table has `expected` columns, and the query has `given`.
+    ColumnCount {
+        table: String,
+        expected: usize,
+        given: usize,
+    },
+    Updates {
+        table: String,
+        sink: AppendingSink,
+        cause: UpdateCause,
+    },
+    /// The table has a primary key, the query has none, and the statement lacks `ON CONFLICT`.
+    UnhandledConflict { table: String },
+}
+
+/// The option that lets Flink 2.3 accept a statement without `ON CONFLICT`.
+pub const REQUIRE_ON_CONFLICT: &str = "table.exec.sink.require-on-conflict";
+
+/// A table that cannot take updates.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum AppendingSink {
+    Files,
+    JdbcWithoutKey,
+    Kafka,
+}
+
+/// Why a query updates rows that it has already written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum UpdateCause {
+    /// `GROUP BY` without a window.
+    Aggregate,
+    /// The query reads a table with changes.
+    Source,
 }

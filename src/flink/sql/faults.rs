@@ -145,7 +145,6 @@ fn watermark_without_time<'a>(table: &SqlStatement<'a>) -> Option<SqlToken<'a>> 
         open_types += isize::from(near[0].is("<")) - isize::from(near[0].is(">"));
         open_types == 0 && near[0].is("( ,")
     });
-    let column =
-        columns.find(|near| near[1].text.trim_matches('`') == name.text.trim_matches('`'))?;
+    let column = columns.find(|near| near[1].unquoted_name() == name.unquoted_name())?;
     column[2].is(TIMELESS_TYPES).then_some(name)
 }

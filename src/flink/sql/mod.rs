@@ -5,10 +5,13 @@
 
 mod faults;
 mod iceberg;
+mod inserts;
 mod metadata;
+mod partitions;
 mod passwords;
 mod placeholders;
 mod primary_keys;
+mod queries;
 mod reserved;
 mod set_statements;
 mod statements;
@@ -18,6 +21,8 @@ mod tokens;
 
 pub(super) use faults::syntax_faults;
 pub(super) use iceberg::iceberg_faults;
+pub(super) use inserts::{insert_beginnings, insert_faults};
+pub(super) use partitions::{partition_functions, partition_words};
 pub(super) use passwords::public_passwords;
 pub(super) use set_statements::set_statements;
 pub use statements::QueryText;

@@ -8,12 +8,16 @@ use crate::config::manifest::TableFault;
 use crate::flink::Version;
 
 /// The formats whose messages can only add rows.
-const FORMATS_WITHOUT_UPDATES: [&str; 4] = ["avro", "csv", "json", "raw"];
+pub(super) const FORMATS_WITHOUT_UPDATES: [&str; 4] = ["avro", "csv", "json", "raw"];
 
 /// The index of `PRIMARY` in `PRIMARY KEY`.
 fn primary_key(columns: &[SqlToken<'_>]) -> Option<usize> {
     let mut pairs = columns.windows(2);
     pairs.position(|pair| pair[0].is("primary") && pair[1].is("key"))
+}
+
+pub(super) fn has_primary_key(columns: &[SqlToken<'_>]) -> bool {
+    primary_key(columns).is_some()
 }
 
 /// Reports a primary key without `NOT ENFORCED`. `oldest` is the oldest Flink that can get the table.

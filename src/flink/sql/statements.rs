@@ -1,6 +1,6 @@
 //! Finds the statements that are for Flink. A file can also have statements for a database.
 
-use super::tokens::{SqlToken, depths};
+use super::tokens::{SqlToken, depths, through_brackets};
 use crate::config::Span;
 use std::collections::HashSet;
 
@@ -34,7 +34,7 @@ pub(in crate::flink) struct SqlStatement<'a> {
 
 impl<'a> SqlStatement<'a> {
     /// `None` unless the tokens create a table with a connector of Flink.
-    fn table(tokens: &[SqlToken<'a>]) -> Option<Self> {
+    pub(super) fn table(tokens: &[SqlToken<'a>]) -> Option<Self> {
         let body = through_brackets(tokens).filter(|_| creates(tokens, "table"))?;
         let rest = &tokens[body.len()..];
         let options_start = rest.iter().position(|token| token.is("with"))?;
@@ -88,7 +88,13 @@ impl<'a> SqlStatement<'a> {
     /// The name of a table, without that of its database. `None` for another statement.
     pub(in crate::flink) fn table_name(&self) -> Option<&'a str> {
         let name = self.body.iter().take_while(|token| !token.is("(")).last()?;
-        creates(&self.body, "table").then(|| name.text.trim_matches('`'))
+        creates(&self.body, "table").then(|| name.unquoted_name())
+    }
+
+    /// The tokens between the brackets around the columns of a table.
+    pub(super) fn columns(&self) -> Option<&[SqlToken<'a>]> {
+        let start = self.body.iter().position(|token| token.is("("))?;
+        self.body.get(start + 1..self.body.len() - 1)
     }
 
     /// The places of names, signs and the keys of options. Anything else can be a secret.
@@ -178,9 +184,7 @@ fn keys_and_signs<'t, 'a>(options: &'t [SqlToken<'a>]) -> impl Iterator<Item = &
 /// The tables with a connector, each `INSERT` and view that reads a stream among them, and the
 /// catalogs. `parts` are the tokens of each text with SQL.
 pub(in crate::flink) fn flink_statements<'a>(parts: &[Vec<SqlToken<'a>>]) -> Vec<SqlStatement<'a>> {
-    let all = parts
-        .iter()
-        .flat_map(|part| part.chunk_by(continues_statement));
+    let all = all_statements(parts);
     let mut statements: Vec<_> = all.clone().filter_map(SqlStatement::table).collect();
 
     let streams: HashSet<&str> = statements
@@ -188,7 +192,7 @@ pub(in crate::flink) fn flink_statements<'a>(parts: &[Vec<SqlToken<'a>>]) -> Vec
         .filter_map(SqlStatement::stream_name)
         .collect();
     let reads_stream = |pair: &[SqlToken<'_>]| {
-        pair[0].is("from table") && streams.contains(pair[1].text.trim_matches('`'))
+        pair[0].is("from table") && streams.contains(pair[1].unquoted_name())
     };
     let queries = all.clone().filter(|tokens| {
         (tokens[0].is("insert") || creates(tokens, "view")) && tokens.windows(2).any(reads_stream)
@@ -201,6 +205,15 @@ pub(in crate::flink) fn flink_statements<'a>(parts: &[Vec<SqlToken<'a>>]) -> Vec
     // Stored fingerprints depend on the first place of a finding, so the catalogs come last.
     statements.extend(all.filter_map(SqlStatement::catalog));
     statements
+}
+
+/// The tokens of each statement, for whichever program it is.
+pub(super) fn all_statements<'t, 'a>(
+    parts: &'t [Vec<SqlToken<'a>>],
+) -> impl Iterator<Item = &'t [SqlToken<'a>]> + Clone {
+    parts
+        .iter()
+        .flat_map(|part| part.chunk_by(continues_statement))
 }
 
 /// The start of the first table with a connector whose brackets or quotes are not paired.
@@ -232,17 +245,18 @@ fn continues_statement(previous: &SqlToken<'_>, next: &SqlToken<'_>) -> bool {
 }
 
 /// `kind` is `catalog`, `table` or `view`.
-fn creates(tokens: &[SqlToken<'_>], kind: &str) -> bool {
+pub(super) fn creates(tokens: &[SqlToken<'_>], kind: &str) -> bool {
     let mut words = tokens.iter().filter(|token| !token.is("temporary"));
     ["create", kind]
         .iter()
         .all(|word| words.next().is_some_and(|token| token.is(word)))
 }
 
-/// The tokens up to the end of the first pair of round brackets.
-fn through_brackets<'t, 'a>(tokens: &'t [SqlToken<'a>]) -> Option<&'t [SqlToken<'a>]> {
-    let end = depths(tokens)
-        .zip(tokens)
-        .position(|(depth, token)| depth == 0 && token.is(")"))?;
-    Some(&tokens[..=end])
+/// The name of the table or view that a statement creates, without that of its database.
+pub(super) fn created_name<'a>(tokens: &[SqlToken<'a>]) -> Option<&'a str> {
+    let is_definition = creates(tokens, "table") || creates(tokens, "view");
+    let beginning = tokens
+        .iter()
+        .take_while(|token| is_definition && !token.is("( as with"));
+    beginning.last().map(SqlToken::unquoted_name)
 }

@@ -5,7 +5,7 @@ use super::metadata::unknown_metadata;
 use super::placeholders::is_placeholder;
 use super::primary_keys::{enforced_key, unfitting_key};
 use super::statements::SqlStatement;
-use super::table_options::{TableOption, TableOptions, are_similar, letters_of};
+use super::table_options::{TableOption, TableOptions, are_similar, letters_of, written_options};
 use super::tokens::SqlToken;
 use crate::config::Span;
 use crate::config::manifest::{TableFault, TableUse};
@@ -142,17 +142,18 @@ pub(in crate::flink) fn table_faults(
     let Some(oldest) = versions.iter().min() else {
         return Vec::new();
     };
-    let shows_whole_tables = !file.contains("/*+") && !parts.iter().any(|part| extends_table(part));
+    let are_tables_whole = shows_whole_tables(file, parts);
 
     let mut faults = Vec::new();
     for table in statements.iter().filter(|table| !table.options.is_empty()) {
         faults.extend(enforced_key(&table.body, *oldest));
+        faults.extend(options_for_s3(table));
 
         if let Some(options) = TableOptions::read(table) {
             let mut of_table = option_faults(&options);
             of_table.extend(unfitting_key(&table.body, &options));
             of_table.extend(unknown_metadata(&table.body, &options));
-            of_table.retain(|(_, fault)| shows_whole_tables || !fault.is_about_missing_part());
+            of_table.retain(|(_, fault)| are_tables_whole || !fault.is_about_missing_part());
             faults.extend(of_table);
         }
     }
@@ -176,6 +177,11 @@ fn within_limits(mut faults: Vec<(Span, TableFault)>) -> Vec<(Span, TableFault)>
     faults
 }
 
+/// False if a hint or another statement can change the options or columns of a table.
+pub(super) fn shows_whole_tables(file: &str, parts: &[Vec<SqlToken<'_>>]) -> bool {
+    !file.contains("/*+") && !parts.iter().any(|part| extends_table(part))
+}
+
 /// True if `LIKE`, `ALTER TABLE` or a placeholder behind a table can add options or a primary key.
 fn extends_table(tokens: &[SqlToken<'_>]) -> bool {
     tokens.windows(2).any(|pair| {
@@ -183,6 +189,20 @@ fn extends_table(tokens: &[SqlToken<'_>]) -> bool {
             || pair[0].is("like") && !pair[1].is_string()
             || pair[0].is(")") && is_placeholder(pair[1])
     })
+}
+
+/// Reports the first option for S3 in a table for `filesystem`. Iceberg and Paimon have such options.
+fn options_for_s3(table: &SqlStatement<'_>) -> Option<(Span, TableFault)> {
+    let options = written_options(table)?;
+    let connector = options.iter().rfind(|option| option.key == "connector")?;
+    let is_for_s3 = |key: &str| {
+        ["fs.s3a.", "s3."]
+            .iter()
+            .any(|start| key.starts_with(start))
+    };
+
+    let option = options.iter().find(|option| is_for_s3(option.key))?;
+    (connector.value == "filesystem").then_some((option.place, TableFault::OptionForS3))
 }
 
 fn option_faults(options: &TableOptions<'_>) -> Vec<(Span, TableFault)> {

@@ -69,9 +69,7 @@ impl<'a> TableOptions<'a> {
     /// `None` for another connector, and for a template that chooses between options.
     pub(super) fn read(table: &SqlStatement<'a>) -> Option<Self> {
         let mut all = written_options(table)?;
-        let entries = table.options.split(|token| token.is(","));
-        let is_complete =
-            all.len() == entries.count() && all.iter().all(|option| is_literal(option.key));
+        let is_complete = are_complete(&all, table);
 
         // Flink takes the last of several options with one key.
         let by_key: HashMap<_, _> = all.iter().map(|option| (option.key, *option)).collect();
@@ -197,6 +195,16 @@ pub(super) fn written_options<'a>(statement: &SqlStatement<'a>) -> Option<Vec<Ta
     Some(entries.filter_map(read_option).collect())
 }
 
+/// The options of a table. `None` if a placeholder can bring further ones.
+pub(super) fn complete_options<'a>(table: &SqlStatement<'a>) -> Option<Vec<TableOption<'a>>> {
+    written_options(table).filter(|options| are_complete(options, table))
+}
+
+fn are_complete(options: &[TableOption<'_>], table: &SqlStatement<'_>) -> bool {
+    let entries = table.options.split(|token| token.is(","));
+    options.len() == entries.count() && options.iter().all(|option| is_literal(option.key))
+}
+
 fn read_option<'a>(entry: &[SqlToken<'a>]) -> Option<TableOption<'a>> {
     let [key, sign, value] = entry else {
         return None;
@@ -211,7 +219,13 @@ fn read_option<'a>(entry: &[SqlToken<'a>]) -> Option<TableOption<'a>> {
 /// False for a key into which somebody may have written its value, which can be a password.
 fn can_be_quoted(key: &str) -> bool {
     let looks_random = key.contains(char::is_uppercase) && key.contains(char::is_numeric);
-    key.len() <= LONGEST_KEY && !key.contains(' ') && !looks_random
+    let continues_secret = key
+        .split_once("password")
+        .is_some_and(|(_, rest)| !rest.is_empty())
+        || key
+            .split_once("jaas.config")
+            .is_some_and(|(_, rest)| !rest.is_empty());
+    key.len() <= LONGEST_KEY && !key.contains(' ') && !looks_random && !continues_secret
 }
 
 struct KnownKey {

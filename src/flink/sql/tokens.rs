@@ -26,6 +26,11 @@ impl<'a> SqlToken<'a> {
         self.text.strip_prefix('\'')?.strip_suffix('\'')
     }
 
+    /// A name without its backticks.
+    pub(super) fn unquoted_name(&self) -> &'a str {
+        self.text.trim_matches('`')
+    }
+
     pub(super) fn is_name(&self) -> bool {
         self.text
             .starts_with(|c: char| c.is_alphabetic() || c == '_' || c == '`')
@@ -100,4 +105,28 @@ pub(super) fn depths(tokens: &[SqlToken<'_>]) -> impl Iterator<Item = isize> {
         *depth += isize::from(token.text == "(") - isize::from(token.text == ")");
         Some(*depth)
     })
+}
+
+/// The tokens up to the end of the first pair of round brackets.
+pub(super) fn through_brackets<'t, 'a>(tokens: &'t [SqlToken<'a>]) -> Option<&'t [SqlToken<'a>]> {
+    let end = depths(tokens)
+        .zip(tokens)
+        .position(|(depth, token)| depth == 0 && token.is(")"))?;
+    Some(&tokens[..=end])
+}
+
+/// Splits a list at its own commas. Those in brackets, and in a type such as `MAP<INT, INT>`, do not
+/// count.
+pub(super) fn list_entries<'t, 'a>(list: &'t [SqlToken<'a>]) -> Vec<&'t [SqlToken<'a>]> {
+    let (mut open_brackets, mut open_types) = (0_isize, 0_usize);
+    let mut is_behind_type = false;
+
+    let ends_entry = |token: &SqlToken<'_>| {
+        open_brackets += isize::from(token.is("( [")) - isize::from(token.is(") ]"));
+        open_types += usize::from(is_behind_type && token.is("<"));
+        open_types = open_types.saturating_sub(usize::from(token.is(">")));
+        is_behind_type = token.is("array map multiset row");
+        token.is(",") && open_brackets == 0 && open_types == 0
+    };
+    list.split(ends_entry).collect()
 }
