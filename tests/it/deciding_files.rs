@@ -1,9 +1,11 @@
 //! Findings that another file of the repository proves or refutes, and their helps.
 
 use crate::field_samples::severities;
+use crate::given_files::repository;
 use crate::hidden_faults::{GIT, cluster, in_compose, with_options};
 use crate::idle_options::deployment;
 use crate::setup_faults::assert_finding;
+use crate::support::fctl;
 
 const NONE: [&str; 0] = [];
 const NO_PAGE: (&str, &str) = ("README.md", "A cluster.\n");
@@ -35,6 +37,7 @@ fn a_health_check_needs_ruok() {
             &format!("{RUOK} || exit 1"),
             "volumes: [./data:/var/lib/zookeeper]",
         ),
+        ("zookeeper:3.9-jre-17", RUOK, ""),
         ("zookeeper", RUOK, "environment: {JVMFLAGS: -Xmx1g}"),
     ] {
         let text = with_zookeeper(image, test, line);
@@ -77,6 +80,27 @@ fn a_health_check_needs_ruok() {
         let text = with_zookeeper(image, test, line);
         assert_finding("MA037", &[("compose.yaml", &text)], "");
     }
+}
+
+#[test]
+fn each_health_check_with_ruok_is_marked() {
+    let second = format!(
+        "  second:\n    image: zookeeper\n    healthcheck: {{test: [CMD-SHELL, '{RUOK}']}}\n  client:\n    image: client\n    depends_on: {{second: {{condition: service_healthy}}}}\n"
+    );
+    let text = with_zookeeper("zookeeper", RUOK, "") + &second;
+    let directory = repository(&[("compose.yaml", &text)]);
+
+    let command = fctl([
+        "validate",
+        "compose.yaml",
+        "--select",
+        "MA037",
+        "--format",
+        "json",
+    ]);
+    let findings = &command.dir(directory.path()).run().json()["diagnostics"];
+    assert_eq!(findings.as_array().map(Vec::len), Some(1));
+    assert_eq!(findings[0]["related"].as_array().map(Vec::len), Some(1));
 }
 
 #[test]

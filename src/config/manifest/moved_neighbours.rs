@@ -36,9 +36,9 @@ pub(super) fn moved_neighbours(root: Part<'_>) -> Vec<ContainerFault> {
     let mut faults: Vec<_> = of_bitnami(&images)
         .into_iter()
         .chain(of_minio(&images))
-        .chain(refused_ruok(root, &pulled))
         .collect();
-    let failing: Vec<_> = pulled.into_iter().filter_map(failing_neighbour).collect();
+    let mut failing = refused_ruok(root, &pulled);
+    failing.extend(pulled.into_iter().filter_map(failing_neighbour));
     for first in &failing {
         if faults.iter().all(|fault| fault.kind != first.kind) {
             let same = failing.iter().filter(|fault| fault.kind == first.kind);

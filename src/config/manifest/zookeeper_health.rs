@@ -13,21 +13,20 @@ use super::workload::list;
 use crate::config::yaml::document::Part;
 
 /// `root` is a compose file, and `pulled` are its services that use their images as they are.
-pub(super) fn refused_ruok(root: Part<'_>, pulled: &[Part<'_>]) -> Option<ContainerFault> {
+pub(super) fn refused_ruok(root: Part<'_>, pulled: &[Part<'_>]) -> Vec<ContainerFault> {
     let dependents = first_dependents(root);
     let is_pulled = |service: Part<'_>| pulled.iter().any(|other| other.span() == service.span());
 
-    let check = pairs(root, "services")
+    let checks = pairs(root, "services")
         .filter(|(name, service)| dependents.contains_key(name) && is_pulled(*service))
         .filter(|(_, service)| has_default_commands(*service))
-        .find_map(|(_, service)| {
-            service
-                .get("healthcheck")
-                .filter(|check| needs_imok(*check))
-        })?;
+        .filter_map(|(_, service)| service.get("healthcheck"))
+        .filter(|check| needs_imok(*check));
 
     let kind = FaultKind::FailingNeighbour(NeighbourFault::RefusedRuok);
-    Some(ContainerFault::new(kind, check.get("test")?.span()))
+    checks
+        .filter_map(|check| Some(ContainerFault::new(kind.clone(), check.get("test")?.span())))
+        .collect()
 }
 
 /// True for `echo ruok | nc localhost 2181 | grep imok`. Without `grep`, any answer passes.
@@ -78,5 +77,8 @@ fn restricts_commands(image: &str) -> bool {
         ("zookeeper", tag) => ((3, 6), tag),
         _ => return false,
     };
-    tag == "latest" || minor_release(tag).is_some_and(|release| release >= first)
+
+    // `3.9-jre-17` is a release and its variant.
+    let release = tag.split('-').next().and_then(minor_release);
+    tag == "latest" || release.is_some_and(|release| release >= first)
 }
