@@ -80,13 +80,19 @@ fn check(subject: &Subject<'_>, findings: &mut Findings<'_>) {
         Some(entry) => findings.entry(Severity::Warning, entry, message),
         None => findings.file(Severity::Warning, message),
     };
+    let own_file = if subject.version() == Version::V1_18 {
+        "flink-conf.yaml"
+    } else {
+        "config.yaml"
+    };
+    let origin = format!("the {own_file} in /opt/flink/conf of the unchanged image");
     finding.key("env.java.opts.all").help(if is_for_image {
         format!("delete this line, which replaces the `{OPENS}` options of the image, and give the container the flags in the variable JVM_ARGS")
     } else if subject.config.get("env.java.opts.all").is_none() && subject.config.get("env.java.opts").is_some() {
         // A new `env.java.opts.all` would turn these flags off.
-        format!("add the `{OPENS}` options from the file that comes with Flink to `env.java.opts`")
+        format!("add the `{OPENS}` options from {origin} to `env.java.opts`")
     } else {
-        format!("copy the `{OPENS}` options of `env.java.opts.all` from the file that comes with Flink")
+        format!("copy the `{OPENS}` options of `env.java.opts.all` from {origin}")
     });
 }
 

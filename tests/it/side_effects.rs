@@ -39,7 +39,7 @@ fn new_flags_do_not_turn_off_the_old_ones() {
     let file = format!("{SIZES}env.java.opts: -verbose:gc\n");
     expect![[r#"
         warning KY017: Java 17 does not open `java.util` to Flink: jobs with types that Kryo serialises fail
-          add the `--add-opens` options from the file that comes with Flink to `env.java.opts`"#]].assert_eq(&findings(&[
+          add the `--add-opens` options from the config.yaml in /opt/flink/conf of the unchanged image to `env.java.opts`"#]].assert_eq(&findings(&[
         ("compose.yaml", &compose),
         ("flink-conf.yaml", &file),
     ]));
