@@ -189,6 +189,43 @@ fn an_included_file_must_have_the_missing_name() {
 
 #[test]
 #[ignore = "needs Docker Compose: tests/run oracle"]
+fn an_included_file_can_use_the_names_of_the_including_one() {
+    let scratch = crate::scratch();
+    let directory = scratch.path();
+    for name in [".git", "deploy", "flink"] {
+        fs::create_dir(directory.join(name)).expect("a directory");
+    }
+    let part =
+        "services:\n  boss: {image: 'flink:1.20.1', command: jobmanager, depends_on: [db]}\n";
+    let whole = "include: [../flink/compose.yaml]\nservices: {db: {image: db}}\n";
+    fs::write(directory.join("flink/compose.yaml"), part).expect("a file");
+    fs::write(directory.join("deploy/compose.yaml"), whole).expect("a file");
+
+    for program in programs() {
+        let accepts = |name: &str| {
+            let arguments = ["-p", "test", "config", "-q"];
+            run(&program, &arguments, &directory.join(name))
+                .status
+                .success()
+        };
+        assert!(
+            accepts("deploy") && !accepts("flink"),
+            "{}",
+            program.display()
+        );
+    }
+
+    let fctl = Path::new(env!("CARGO_BIN_EXE_fctl"));
+    let report = run(fctl, &["validate", "--recursive", "."], directory).stdout;
+    let report = String::from_utf8_lossy(&report);
+    assert!(
+        report.contains("flink/compose.yaml") && !report.contains("MA020"),
+        "{report}"
+    );
+}
+
+#[test]
+#[ignore = "needs Docker Compose: tests/run oracle"]
 fn docker_compose_needs_each_named_file() {
     let scratch = crate::scratch();
     let directory = scratch.path();

@@ -88,6 +88,16 @@ const TEMPLATES: [&str; 8] = [
     "{{ range $key, $item := @M }}{{ $key }}={{ toYaml $item }};{{ end }}",
 ];
 
+/// These actions are easy to get wrong, and a short run may not generate them.
+const FIXED_ACTIONS: [&str; 6] = [
+    "{{ toJson (coalesce .Values.blank .Values.zero) }}",
+    "{{ coalesce .Values.items .Values.size }}",
+    "{{ has .Values.digits .Values.ports }}",
+    "{{ has .Values.blank .Values.names }}",
+    "{{ toYaml (cat .Values.lines .Values.blank) }}",
+    "{{ toYaml .Values.lines }}",
+];
+
 #[test]
 #[ignore = "needs Helm: tests/run oracle"]
 fn generated_actions_print_what_helm_prints() {
@@ -96,7 +106,13 @@ fn generated_actions_print_what_helm_prints() {
         let pattern = random.pick(&TEMPLATES);
         expand(pattern, 2, &mut random)
     });
+    assert!(
+        FIXED_ACTIONS
+            .iter()
+            .all(|template| printed_by_fctl(template).is_some())
+    );
     let known: Vec<(String, String)> = templates
+        .chain(FIXED_ACTIONS.map(str::to_owned))
         .filter(|template| calls(template).all(is_known))
         .filter_map(|template| Some((printed_by_fctl(&template)?, template)))
         .collect();
