@@ -16,16 +16,17 @@ pub(super) static RULE: Rule = Rule {
 ## What it checks
 Each `INSERT INTO name SELECT` in the same files as MA033, if the same file creates its table:
 
-- The query updates rows, and the table cannot take updates. Such a query has `GROUP BY` with `COUNT`, `SUM`, `AVG`, `MIN` or `MAX`
+- The query updates rows, and the table cannot take updates. Such a query has `GROUP BY` with a function such as `COUNT` or `SUM`
   and no window, or reads a table with changes: `upsert-kafka`, CDC for MySQL or PostgreSQL, or a format such as `debezium-json`.
   Such a table is one for `jdbc` without a primary key, or one for `kafka` or `filesystem` with a format such as `json`.
-- The query has more or fewer columns than the table.
+- The query reads a table of the file, and has more or fewer columns than the table stores.
 - With Flink 2.3, the query copies a stream without a key into a table for `jdbc` or `upsert-kafka` with a primary key, and lacks
-  `ON CONFLICT`. The rule is silent if the repository names `table.exec.sink.require-on-conflict`.
+  `ON CONFLICT`. The rule is silent if the repository names `table.exec.sink.require-on-conflict` or `table.exec.sink.upsert-materialize`.
 
-The rule follows a query through the views of the file. It does not check names with a database, `WITH`, `UNION`, queries with a
-placeholder, and the updates that an outer join or a rank causes. Like MA044, it is silent if `LIKE`, `ALTER TABLE` or a hint can
-change a table. It checks the first 200 statements with `INSERT` in a file.
+The rule follows a query through the views of the file. It does not check names with a database, tables in front of the last
+`USE`, `WITH`, `UNION`, queries with a placeholder, and the updates that an outer join or a rank causes. Like MA044, it is silent if
+`LIKE`, `ALTER TABLE` or a hint can change a table. It is also silent if Python has a text such as `GROUP BY a`, which it can append
+to a query. It reports at most 50 statements of a file.
 
 ## Why it matters
 Flink refuses the statement, so the job does not start. The messages are `doesn't support consuming update changes`,
@@ -68,7 +69,7 @@ fn cause_and_help(fault: &InsertFault) -> (String, String) {
             given,
         } => (
             format!(
-                "the query has {}, and `{table}` has {expected}",
+                "the query has {}, but `{table}` stores {expected}",
                 counted(*given, "column")
             ),
             format!(
@@ -83,17 +84,27 @@ fn cause_and_help(fault: &InsertFault) -> (String, String) {
                 "add `ON CONFLICT DO DEDUPLICATE` behind the query, so that the last row wins; or set `{REQUIRE_ON_CONFLICT}` to `false`, as in older versions"
             ),
         ),
-        InsertFault::Updates { table, sink, cause } => {
-            let (updates, alternative) = match cause {
-                UpdateCause::Aggregate => (
-                    "`GROUP BY` without a window updates rows",
-                    "; or add a window such as `TUMBLE` to `GROUP BY`",
-                ),
-                UpdateCause::Source => ("the source of this query updates and deletes rows", ""),
+        InsertFault::Updates {
+            table,
+            sink,
+            cause,
+            lacks_on_conflict,
+        } => {
+            let mut help = sink_help_text(table, *sink);
+            if *lacks_on_conflict && *sink != AppendingSink::Files {
+                help += "; unless the query has the same key, also add `ON CONFLICT DO DEDUPLICATE` behind it";
+            }
+
+            let updates = match cause {
+                UpdateCause::Aggregate => {
+                    help += "; or add a window such as `TUMBLE` to `GROUP BY`";
+                    "`GROUP BY` without a window updates rows"
+                }
+                UpdateCause::Source => "the source of this query updates and deletes rows",
             };
             (
                 format!("{updates}, but `{table}` only takes new rows"),
-                format!("{}{alternative}", sink_help_text(table, *sink)),
+                help,
             )
         }
     }
@@ -106,10 +117,10 @@ fn sink_help_text(table: &str, sink: AppendingSink) -> String {
             "give `{table}` the format `debezium-json`, which writes each change, and delete the options of the old format"
         ),
         AppendingSink::JdbcWithoutKey => format!(
-            "add `PRIMARY KEY (...) NOT ENFORCED` to `{table}`, with the columns that identify a row of the query and of the database"
+            "add `PRIMARY KEY (...) NOT ENFORCED` to `{table}`, with the columns that identify a row in the database"
         ),
         AppendingSink::Kafka => format!(
-            "give `{table}` the connector `upsert-kafka`, `key.format`, `value.format`, and as its primary key the columns that identify a row of the query"
+            "give `{table}` the connector `upsert-kafka`, `key.format` and `value.format` instead of `format`, and a primary key with the columns that identify a row"
         ),
     }
 }

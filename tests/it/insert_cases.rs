@@ -29,11 +29,13 @@ pub(crate) const SINKS: [&str; 6] = [
 const VIEWS: &str = "CREATE VIEW plain AS SELECT a, b FROM s WHERE b > 0; \
     CREATE VIEW sums AS SELECT a, SUM(b) AS b FROM plain GROUP BY a";
 
-pub(crate) const QUERIES: [&str; 24] = [
+pub(crate) const QUERIES: [&str; 26] = [
     "SELECT a, b FROM s",
     "SELECT * FROM plain",
     "SELECT a, COUNT(*) FROM s GROUP BY a",
     "SELECT x.a, MAX(x.b) FROM `s` AS x WHERE b > 1 GROUP BY x.a HAVING COUNT(*) > 1",
+    "SELECT a, LAST_VALUE(b) FROM s GROUP BY a",
+    "SELECT FIRST_VALUE(a), LAST_VALUE(b) FROM s",
     "SELECT * FROM sums",
     "SELECT a, 1 FROM sums",
     "SELECT a, n FROM (SELECT a, COUNT(DISTINCT b) AS n FROM s GROUP BY a) WHERE n > 1",

@@ -6,8 +6,9 @@ use crate::insert_cases::{QUERIES, SINKS, SOURCES, insert_fault, job_text};
 use crate::plain_pods::findings;
 use crate::support::fctl;
 use expect_test::{expect, expect_file};
-use fctl::config::manifest::InsertFault;
+use fctl::config::manifest::{FaultKind, InsertFault};
 use fctl::flink::Version;
+use fctl::flink::job_file::JobLanguage;
 
 /// A search needs a configuration, too.
 const CONFIG: (&str, &str) = ("conf/flink-conf.yaml", "rest.port: 8081\n");
@@ -66,12 +67,12 @@ fn each_sink_has_its_own_help() {
     });
     expect![[r#"
         warning MA046: `GROUP BY` without a window updates rows, but `t` only takes new rows: Flink refuses the statement
-          give `t` the connector `upsert-kafka`, `key.format`, `value.format`, and as its primary key the columns that identify a row of the query; or add a window such as `TUMBLE` to `GROUP BY`
+          give `t` the connector `upsert-kafka`, `key.format` and `value.format` instead of `format`, and a primary key with the columns that identify a row; or add a window such as `TUMBLE` to `GROUP BY`
         warning MA046: `GROUP BY` without a window updates rows, but `t` only takes new rows: Flink refuses the statement
-          add `PRIMARY KEY (...) NOT ENFORCED` to `t`, with the columns that identify a row of the query and of the database; or add a window such as `TUMBLE` to `GROUP BY`
+          add `PRIMARY KEY (...) NOT ENFORCED` to `t`, with the columns that identify a row in the database; or add a window such as `TUMBLE` to `GROUP BY`
         warning MA046: the source of this query updates and deletes rows, but `t` only takes new rows: Flink refuses the statement
           give `t` the format `debezium-json`, which writes each change, and delete the options of the old format
-        warning MA046: the query has 1 column, and `t` has 2: Flink refuses the statement
+        warning MA046: the query has 1 column, but `t` stores 2: Flink refuses the statement
           give the query one value for each column of `t`, in the order of that table"#]].assert_eq(&found.join("\n"));
 }
 
@@ -85,6 +86,15 @@ fn what_fctl_cannot_see_has_no_finding() {
         ("FROM s GROUP BY a", "FROM s GROUP BY a,"),
         ("FROM s GROUP BY a", "FROM lake.s GROUP BY a"),
         ("INTO t", "INTO lake.t"),
+        ("; INSERT", "; USE CATALOG lake; INSERT"),
+        (
+            "; INSERT",
+            "; CREATE OR REPLACE TABLE t AS SELECT 1; INSERT",
+        ),
+        ("FROM s GROUP BY a", "FROM s GROUP BY a LIMIT 0"),
+        (COUNTING, "SELECT a, b, NOW() FROM staging"),
+        (COUNTING, "SELECT <columns> FROM s"),
+        (COUNTING, "SELECT COLUMNS FROM s"),
         ("TABLE t ", "TABLE lake.t "),
         ("a, COUNT(*)", "a, ..., COUNT(*)"),
         ("b BIGINT)", "b BIGINT, {key})"),
@@ -120,6 +130,29 @@ fn what_fctl_cannot_see_has_no_finding() {
 }
 
 #[test]
+fn python_can_append_a_text_to_a_query() {
+    let tables = job_text(SOURCES[0], "", "KEY JDBC").replace("INSERT INTO t ", "");
+    let check = |rest: &str| {
+        let python = format!(
+            "import pyflink\nrun(\"{tables}\")\nrun(\"INSERT INTO t SELECT a, b FROM s \"{rest})\n"
+        );
+        let faults = JobLanguage::Python.find_faults(&python, &[Version::V2_3]);
+        faults
+            .iter()
+            .any(|fault| matches!(fault.kind, FaultKind::Insert(_)))
+    };
+
+    assert!(check(""));
+    for rest in [
+        r#" "ON CONFLICT DO DEDUPLICATE""#,
+        r#" + "WHERE b > 0 GROUP BY a, b""#,
+        r#" + grouping + ", TUMBLE(p, INTERVAL '1' DAY)""#,
+    ] {
+        assert!(!check(rest), "{rest}");
+    }
+}
+
+#[test]
 fn only_stored_columns_count() {
     let job = job_text(SOURCES[0], "SELECT a, b FROM s", "KAFKA format=json");
 
@@ -130,6 +163,7 @@ fn only_stored_columns_count() {
             false,
         ),
         ("b BIGINT, c STRING METADATA FROM 'topic' VIRTUAL", false),
+        ("b STRUCTURED<'a.B', c INT, d INT>", false),
         ("b BIGINT, c AS a < 1, d INT", true),
         ("b ARRAY<INT>, `primary` INT", true),
     ] {
@@ -156,7 +190,7 @@ fn a_report_shows_no_value_of_a_statement() {
         .replace("; ", ";\n")
         .replace("s GROUP", "s WHERE c = 'h7Kq2' GROUP");
     let partitioned =
-        "CREATE TABLE u (a DATE) PARTITIONED BY (bucket('h7Kq2', a)) WITH ('k' = 'h7Kq2')";
+        "CREATE TABLE u (a DATE) PARTITIONED BY (bucket(h7Kq2, 'h7Kq2')) WITH ('k' = 'h7Kq2')";
     let directory = repository(&[("a.sql", &format!("{job};\n{partitioned};\n"))]);
 
     let command = fctl(["validate", "a.sql"]);
@@ -169,15 +203,15 @@ fn a_report_shows_no_value_of_a_statement() {
          4 │ CREATE TABLE t (a INT, b BIGINT) WITH ('connector' = ******, 'url' = ******, 'table-name' = ******);
          5 │ INSERT INTO t ******
            ·             ─
-         6 │ ****** PARTITIONED BY (bucket(******, a)) ******
+         6 │ ****** PARTITIONED BY (bucket******
            ╰────
-          help: add `PRIMARY KEY (...) NOT ENFORCED` to `t`, with the columns that identify a row of the
-                query and of the database; or add a window such as `TUMBLE` to `GROUP BY`
+          help: add `PRIMARY KEY (...) NOT ENFORCED` to `t`, with the columns that identify a row in the
+                database; or add a window such as `TUMBLE` to `GROUP BY`
 
           warning [MA033] `PARTITIONED BY` can only have names of columns: Flink refuses the statement
            ╭─[a.sql:6:41]
          5 │ INSERT INTO t ******
-         6 │ ****** PARTITIONED BY (bucket(******, a)) ******
+         6 │ ****** PARTITIONED BY (bucket******
            ·                        ──────
            ╰────
           help: add a column such as `event_day DATE`, fill it in the `INSERT`, and name it here; for a
@@ -218,6 +252,14 @@ fn only_flink_2_3_needs_on_conflict() {
         warning MA046: from Flink 2.3 on, a query without a key needs `ON CONFLICT` for the primary key of `t`: Flink refuses the statement
           add `ON CONFLICT DO DEDUPLICATE` behind the query, so that the last row wins; or set `table.exec.sink.require-on-conflict` to `false`, as in older versions"#]].assert_eq(&check("2.3.0", &job, ""));
 
+    let keyless = job_text(SOURCES[2], QUERIES[0], "JDBC");
+    assert!(check("2.3.0", &keyless, "").contains("also add `ON CONFLICT"));
+    assert!(!check("2.2.1", &keyless, "").contains("ON CONFLICT"));
+
+    assert_eq!(
+        check("2.3.0", &job, "table.exec.sink.upsert-materialize: NONE"),
+        ""
+    );
     assert_eq!(check("2.2.1", &job, ""), "");
     assert_eq!(
         check("2.3.0", &format!("{job} ON CONFLICT DO DEDUPLICATE"), ""),

@@ -234,6 +234,9 @@ fn flink_accepts_an_insert_that_follows_the_help() {
         assert_accepted(setup, &jobs);
     }
 
+    let keyless = job_text(SOURCES[2], QUERIES[0], "KEY JDBC");
+    assert_accepted(NEWEST, &[keyless + " ON CONFLICT DO DEDUPLICATE"]);
+
     let copying = ["KEY JDBC", "KEY UPSERT"].map(|sink| job_text(SOURCES[0], QUERIES[0], sink));
     assert_accepted(("2.2.1", NEWEST.1), &copying);
     assert_accepted(

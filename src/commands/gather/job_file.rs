@@ -11,7 +11,7 @@ use super::project_versions::{is_unpacked_flink, project_versions};
 use super::repository_lines::has_line;
 use crate::cli::shared::TargetArgs;
 use crate::config::manifest::{
-    ContainerFault, FaultKind, InsertFault, Manifest, REQUIRE_ON_CONFLICT, contains_any, file_name,
+    CONFLICT_OPTIONS, ContainerFault, FaultKind, InsertFault, Manifest, contains_any, file_name,
 };
 use crate::config::{Source, decode};
 use crate::error::Error;
@@ -84,7 +84,7 @@ pub(super) fn load(
         faults.retain(|fault| !needs_whole_table(fault));
     }
     if faults.iter().any(lacks_on_conflict)
-        && has_line(file, |line| line.contains(REQUIRE_ON_CONFLICT))
+        && has_line(file, |line| contains_any(line, &CONFLICT_OPTIONS))
     {
         faults.retain(|fault| !lacks_on_conflict(fault));
     }

@@ -262,8 +262,8 @@ pub use service_link::add_callers;
 pub use shared_mounts::shared_mount_paths;
 pub use snippet::is_snippet;
 pub use sql_fault::{
-    AppendingSink, CatalogFault, InsertFault, KAFKA_METADATA, KeyCorrection, REQUIRE_ON_CONFLICT,
-    SqlFault, TableFault, TableUse, UpdateCause,
+    AppendingSink, CONFLICT_OPTIONS, CatalogFault, InsertFault, KAFKA_METADATA, KeyCorrection,
+    REQUIRE_ON_CONFLICT, SqlFault, TableFault, TableUse, UpdateCause,
 };
 pub use started::{AbsentFile, OldOperator, OwnImage, StartedProcesses};
 pub use submission::{

@@ -138,6 +138,8 @@ pub enum InsertFault {
         table: String,
         sink: AppendingSink,
         cause: UpdateCause,
+        /// True if Flink can demand `ON CONFLICT` as soon as the table has a primary key.
+        lacks_on_conflict: bool,
     },
     /// The table has a primary key, the query has none, and the statement lacks `ON CONFLICT`.
     UnhandledConflict { table: String },
@@ -145,6 +147,9 @@ pub enum InsertFault {
 
 /// The option that lets Flink 2.3 accept a statement without `ON CONFLICT`.
 pub const REQUIRE_ON_CONFLICT: &str = "table.exec.sink.require-on-conflict";
+
+/// With either option, Flink 2.3 can accept such a statement.
+pub const CONFLICT_OPTIONS: [&str; 2] = [REQUIRE_ON_CONFLICT, "table.exec.sink.upsert-materialize"];
 
 /// A table that cannot take updates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

@@ -6,6 +6,7 @@
 mod faults;
 mod iceberg;
 mod inserts;
+mod known_tables;
 mod metadata;
 mod partitions;
 mod passwords;

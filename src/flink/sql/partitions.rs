@@ -7,20 +7,31 @@ use crate::config::Span;
 
 /// The place of the first function in each `PARTITIONED BY`.
 pub(in crate::flink) fn partition_functions(parts: &[Vec<SqlToken<'_>>]) -> Vec<Span> {
-    let lists = all_statements(parts).filter_map(partition_clause);
-    let functions = lists.filter_map(|clause| {
-        let is_call =
-            |near: &&[SqlToken<'_>]| near[0].is("( ,") && near[1].is_name() && near[2].is("(");
-        Some(clause.windows(3).find(is_call)?[1].place)
-    });
+    let clauses = all_statements(parts).filter_map(through_first_function);
+    let functions = clauses.filter_map(|clause| Some(clause.last()?.place));
     functions.take(MOST_PLACES).collect()
 }
 
-/// The places of the names and signs in each `PARTITIONED BY`, which a report can show.
+/// The places that a report can show of these clauses. The arguments of a function can be anything.
 pub(in crate::flink) fn partition_words(parts: &[Vec<SqlToken<'_>>]) -> Vec<Span> {
-    let tokens = all_statements(parts).filter_map(partition_clause).flatten();
-    let shown = tokens.filter(|token| token.is_name() || token.is("( ) ,"));
-    shown.map(|token| token.place).collect()
+    let tokens = all_statements(parts)
+        .filter_map(through_first_function)
+        .flatten();
+    tokens.map(|token| token.place).collect()
+}
+
+/// The tokens `PARTITIONED BY (shop, days` of a statement.
+fn through_first_function<'t, 'a>(statement: &'t [SqlToken<'a>]) -> Option<&'t [SqlToken<'a>]> {
+    let clause = partition_clause(statement)?;
+    let plain_tokens = clause
+        .iter()
+        .take_while(|token| token.is_name() || token.is("( ,"));
+
+    let is_call = |near: &[SqlToken<'_>]| near[0].is("( ,") && near[1].is_name() && near[2].is("(");
+    let before_name = clause[..plain_tokens.count()]
+        .windows(3)
+        .position(is_call)?;
+    Some(&clause[..before_name + 2])
 }
 
 /// `PARTITIONED BY (...)`, if options in Flink's form follow it. Spark has `TBLPROPERTIES` there.

@@ -1,10 +1,12 @@
 //! Reads the parts of a simple query: its columns, its first source, and what follows that.
 
-use super::placeholders::has_placeholder;
+use super::placeholders::{has_placeholder, is_literal};
 use super::tokens::{SqlToken, depths, list_entries, through_brackets};
 
 /// These functions put rows into windows. `TUMBLE_START` and the like begin with their names.
 const WINDOW_FUNCTIONS: [&str; 4] = ["cumulate", "hop", "session", "tumble"];
+
+const AGGREGATE_FUNCTIONS: &str = "avg collect count first_value last_value listagg max min sum";
 
 /// One `SELECT`, without `UNION`, `INTERSECT` or `EXCEPT`.
 pub(super) struct Query<'t, 'a> {
@@ -25,7 +27,8 @@ pub(super) enum QuerySource<'t, 'a> {
 
 impl<'t, 'a> Query<'t, 'a> {
     /// `None` for another query, and for one that a placeholder can change.
-    pub(super) fn read(tokens: &'t [SqlToken<'a>]) -> Option<Self> {
+    pub(super) fn read(statement: &'t [SqlToken<'a>]) -> Option<Self> {
+        let tokens = statement.split(|token| token.is(";")).next()?;
         let (first, rest) = tokens.split_first()?;
         let outer = || {
             rest.iter()
@@ -64,49 +67,53 @@ impl<'t, 'a> Query<'t, 'a> {
         })
     }
 
-    /// `None` if a column is `*`.
+    /// `None` if a column is `*`, or a placeholder such as `<columns>` or `COLUMNS`.
     pub(super) fn column_count(&self) -> Option<usize> {
+        let is_one_column = |entry: &&[SqlToken<'_>]| match entry {
+            [] => false,
+            [word] if word.is_name() => is_literal(word.text),
+            [.., last] => !last.is("* >"),
+        };
+
         let entries = list_entries(self.columns);
-        let is_one_column =
-            |entry: &&[SqlToken<'_>]| entry.last().is_some_and(|last| !last.is("*"));
         entries.iter().all(is_one_column).then_some(entries.len())
     }
 
-    /// True if windows, ranks or patterns can turn updates into final rows.
-    pub(super) fn may_have_final_rows(&self) -> bool {
-        let opens_window = |pair: &[SqlToken<'_>]| {
-            let mut functions = WINDOW_FUNCTIONS.iter();
-            let beginning = pair[0].text.split('_').next().unwrap_or("");
-            pair[1].is("(") && functions.any(|name| name.eq_ignore_ascii_case(beginning))
-        };
-        let mut words = self.tokens.iter().map(SqlToken::unquoted_name);
+    /// True if the query can have no updates although its source has some. Windows, ranks and
+    /// patterns can wait for the final rows, and `LIMIT 0` has no rows.
+    pub(super) fn may_hide_updates(&self) -> bool {
+        let has_word = |words: &str| self.tokens.iter().any(|token| token.is(words));
+        let names_window = self
+            .tokens
+            .iter()
+            .any(|token| token.unquoted_name() == "window_start");
 
-        self.tokens.windows(2).any(opens_window)
-            || self
-                .tokens
-                .iter()
-                .any(|token| token.is("match_recognize over"))
-            || self.has_clause("join ,") && words.any(|word| word == "window_start")
+        calls_window(self.tokens)
+            || has_word("limit match_recognize over")
+            || names_window && self.has_clause("join ,")
     }
 
     /// True for a query such as `SELECT a, COUNT(*) FROM t GROUP BY a`.
     pub(super) fn aggregates_groups(&self) -> bool {
-        let is_aggregate =
-            |pair: &[SqlToken<'_>]| pair[0].is("avg count max min sum") && pair[1].is("(");
-        // Python can join the query with a text that has the rest of `GROUP BY`.
+        // Python can join the query with a variable that has the rest of `GROUP BY`.
         let is_complete = self.clauses.last().is_some_and(|last| !last.is(", by"));
 
         self.has_clause("group")
             && is_complete
-            && self.columns.windows(2).any(is_aggregate)
+            && self.calls_aggregate()
             && !self.columns.iter().any(|token| token.is("select"))
     }
 
     /// True if each row of the source gives at most one row, whatever the other rows are.
     pub(super) fn maps_single_rows(&self) -> bool {
-        let is_call = |token: &SqlToken<'_>| token.is("avg count distinct max min select sum");
-        !self.has_clause(", fetch group having join limit order")
-            && !self.columns.iter().any(is_call)
+        !self.has_clause(", fetch group having join order")
+            && !self.calls_aggregate()
+            && !self.columns.iter().any(|token| token.is("distinct select"))
+    }
+
+    fn calls_aggregate(&self) -> bool {
+        let mut pairs = self.columns.windows(2);
+        pairs.any(|pair| pair[0].is(AGGREGATE_FUNCTIONS) && pair[1].is("("))
     }
 
     /// True if one of the words stands behind the source, outside of brackets.
@@ -114,4 +121,12 @@ impl<'t, 'a> Query<'t, 'a> {
         let mut tokens = self.clauses.iter().zip(depths(self.clauses));
         tokens.any(|(token, depth)| depth == 0 && token.is(words))
     }
+}
+
+pub(super) fn calls_window(tokens: &[SqlToken<'_>]) -> bool {
+    tokens.windows(2).any(|pair| {
+        let beginning = pair[0].text.split('_').next().unwrap_or("");
+        let mut functions = WINDOW_FUNCTIONS.iter();
+        pair[1].is("(") && functions.any(|name| name.eq_ignore_ascii_case(beginning))
+    })
 }

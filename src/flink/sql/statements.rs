@@ -87,8 +87,7 @@ impl<'a> SqlStatement<'a> {
 
     /// The name of a table, without that of its database. `None` for another statement.
     pub(in crate::flink) fn table_name(&self) -> Option<&'a str> {
-        let name = self.body.iter().take_while(|token| !token.is("(")).last()?;
-        creates(&self.body, "table").then(|| name.unquoted_name())
+        created_name(&self.body).filter(|_| creates(&self.body, "table"))
     }
 
     /// The tokens between the brackets around the columns of a table.
@@ -254,9 +253,14 @@ pub(super) fn creates(tokens: &[SqlToken<'_>], kind: &str) -> bool {
 
 /// The name of the table or view that a statement creates, without that of its database.
 pub(super) fn created_name<'a>(tokens: &[SqlToken<'a>]) -> Option<&'a str> {
-    let is_definition = creates(tokens, "table") || creates(tokens, "view");
-    let beginning = tokens
-        .iter()
-        .take_while(|token| is_definition && !token.is("( as with"));
-    beginning.last().map(SqlToken::unquoted_name)
+    let mut words = tokens.iter().take_while(|token| !token.is("( as with"));
+    let is_definition = words.next()?.is("create replace")
+        && words
+            .find(|word| !word.is("or replace temporary"))?
+            .is("table view");
+
+    words
+        .last()
+        .filter(|_| is_definition)
+        .map(SqlToken::unquoted_name)
 }

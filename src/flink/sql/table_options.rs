@@ -219,12 +219,11 @@ fn read_option<'a>(entry: &[SqlToken<'a>]) -> Option<TableOption<'a>> {
 /// False for a key into which somebody may have written its value, which can be a password.
 fn can_be_quoted(key: &str) -> bool {
     let looks_random = key.contains(char::is_uppercase) && key.contains(char::is_numeric);
-    let continues_secret = key
-        .split_once("password")
-        .is_some_and(|(_, rest)| !rest.is_empty())
-        || key
-            .split_once("jaas.config")
-            .is_some_and(|(_, rest)| !rest.is_empty());
+    // One further letter is a typo, as in `passwords`.
+    let continues_secret = ["jaas.config", "password"]
+        .iter()
+        .any(|name| key.split_once(name).is_some_and(|(_, rest)| rest.len() > 1));
+
     key.len() <= LONGEST_KEY && !key.contains(' ') && !looks_random && !continues_secret
 }
 

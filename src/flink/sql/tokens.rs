@@ -125,7 +125,7 @@ pub(super) fn list_entries<'t, 'a>(list: &'t [SqlToken<'a>]) -> Vec<&'t [SqlToke
         open_brackets += isize::from(token.is("( [")) - isize::from(token.is(") ]"));
         open_types += usize::from(is_behind_type && token.is("<"));
         open_types = open_types.saturating_sub(usize::from(token.is(">")));
-        is_behind_type = token.is("array map multiset row");
+        is_behind_type = token.is("array map multiset row structured");
         token.is(",") && open_brackets == 0 && open_types == 0
     };
     list.split(ends_entry).collect()
