@@ -1,8 +1,10 @@
 //! Tables that their connector refuses (MA044). `tests/oracle/sql_tables.rs` gives the same tables
 //! to Flink.
 
+use crate::given_files::repository;
 use crate::plain_pods::findings;
 use crate::setup_faults::assert_finding;
+use crate::support::fctl;
 use crate::table_cases::{create_table, table_cases};
 use expect_test::expect_file;
 
@@ -77,6 +79,19 @@ fn a_message_quotes_no_key_that_can_contain_a_password() {
             "{found}"
         );
     }
+}
+
+#[test]
+fn an_excerpt_shows_a_key_for_s3_but_no_password_in_a_key() {
+    let sql = create_table("connector=filesystem s3.endpoint=a ssl.password.wren=b");
+    let directory = repository(&[("a.sql", &sql)]);
+
+    let command = fctl(["validate", "a.sql"]);
+    let report = command.dir(directory.path()).run().stdout;
+    assert!(
+        report.contains("'s3.endpoint' = ******") && !report.contains("wren"),
+        "{report}"
+    );
 }
 
 #[test]

@@ -119,7 +119,7 @@ impl<'a> SqlStatement<'a> {
             .filter(|token| token.is_name() || is_short(token));
 
         names_and_signs
-            .chain(keys_and_signs(&self.options))
+            .chain(keys_and_signs(&self.options, query_text))
             .map(|token| token.place)
             .collect()
     }
@@ -166,18 +166,37 @@ fn is_short(token: &SqlToken<'_>) -> bool {
     token.text.len() <= 2 && !token.text.starts_with(['\'', '"'])
 }
 
-fn keys_and_signs<'t, 'a>(options: &'t [SqlToken<'a>]) -> impl Iterator<Item = &'t SqlToken<'a>> {
-    let keys = options.windows(3).filter_map(|near| {
+fn keys_and_signs<'t, 'a>(
+    options: &'t [SqlToken<'a>],
+    query_text: QueryText,
+) -> impl Iterator<Item = &'t SqlToken<'a>> {
+    let is_plain = |key: &str| {
+        key.chars()
+            .all(|c| c.is_ascii_lowercase() || "'.-".contains(c))
+    };
+    let is_shown = move |key: &str| match query_text {
+        QueryText::Aliases => {
+            is_plain(&key.replacen("s3", "", 1)) && !continues_secret_name(key.trim_matches('\''))
+        }
+        QueryText::LinesWithAliases => is_plain(key),
+    };
+
+    let keys = options.windows(3).filter_map(move |near| {
         let [before, key, after] = near else {
             return None;
         };
-        let is_plain = key
-            .text
-            .chars()
-            .all(|c| c.is_ascii_lowercase() || "'.-".contains(c));
-        (key.is_string() && is_plain && !before.is("=") && after.is("=")).then_some(key)
+        (key.is_string() && is_shown(key.text) && !before.is("=") && after.is("=")).then_some(key)
     });
     keys.chain(options.iter().filter(|token| token.is("with ( ) , =")))
+}
+
+/// True for a key such as `ssl.password.wren`, whose end can be the password itself. One further
+/// letter is only a typo, as in `passwords`.
+pub(super) fn continues_secret_name(key: &str) -> bool {
+    let mut rests = ["jaas.config", "password"]
+        .into_iter()
+        .filter_map(|name| key.split_once(name));
+    rests.any(|(_, rest)| rest.len() > 1)
 }
 
 /// The tables with a connector, each `INSERT` and view that reads a stream among them, and the

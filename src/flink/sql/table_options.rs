@@ -2,7 +2,7 @@
 //! is only wrong if it is a known one in another spelling or at the wrong place.
 
 use super::placeholders::{is_literal, is_template_action};
-use super::statements::SqlStatement;
+use super::statements::{SqlStatement, continues_secret_name};
 use super::tokens::SqlToken;
 use crate::config::Span;
 use crate::config::manifest::KeyCorrection;
@@ -219,12 +219,7 @@ fn read_option<'a>(entry: &[SqlToken<'a>]) -> Option<TableOption<'a>> {
 /// False for a key into which somebody may have written its value, which can be a password.
 fn can_be_quoted(key: &str) -> bool {
     let looks_random = key.contains(char::is_uppercase) && key.contains(char::is_numeric);
-    // One further letter is a typo, as in `passwords`.
-    let continues_secret = ["jaas.config", "password"]
-        .iter()
-        .any(|name| key.split_once(name).is_some_and(|(_, rest)| rest.len() > 1));
-
-    key.len() <= LONGEST_KEY && !key.contains(' ') && !looks_random && !continues_secret
+    key.len() <= LONGEST_KEY && !key.contains(' ') && !looks_random && !continues_secret_name(key)
 }
 
 struct KnownKey {
