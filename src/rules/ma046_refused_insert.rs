@@ -23,10 +23,12 @@ Each `INSERT INTO name SELECT` in the same files as MA033, if the same file crea
 - With Flink 2.3, the query copies a stream without a key into a table for `jdbc` or `upsert-kafka` with a primary key, and lacks
   `ON CONFLICT`. The rule is silent if the repository names `table.exec.sink.require-on-conflict` or `table.exec.sink.upsert-materialize`.
 
-The rule follows a query through the views of the file. It does not check names with a database, tables in front of the last
-`USE`, `WITH`, `UNION`, queries with a placeholder, and the updates that an outer join or a rank causes. Like MA044, it is silent if
-`LIKE`, `ALTER TABLE` or a hint can change a table. It is also silent if Python has a text such as `GROUP BY a`, which it can append
-to a query. It reports at most 50 statements of a file.
+The rule follows a query through the views of the file, and reports at most 50 statements. It does not check:
+
+- A table whose name has a database, or that is created before the last `USE`.
+- A query with `WITH`, `UNION` or a placeholder, and the updates that an outer join or a rank causes.
+- A file in which `LIKE`, `ALTER TABLE` or a hint can change a table, as for MA044.
+- A file in Python with a text such as `GROUP BY a`, which the job can append to a query.
 
 ## Why it matters
 Flink refuses the statement, so the job does not start. The messages are `doesn't support consuming update changes`,
