@@ -6,6 +6,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
+/// On a slow machine with three tests at a time, a process of Flink has needed more than 90 s to start.
+const START_LIMIT: Duration = Duration::from_secs(180);
+
 /// A cluster of one release.
 #[derive(Debug)]
 pub(crate) struct Cluster {
@@ -176,11 +179,9 @@ impl Cluster {
 
     /// Waits until a JobManager's REST server answers.
     pub(crate) fn answers(&self, index: usize) {
-        wait(
-            &format!("JobManager {index}"),
-            Duration::from_secs(90),
-            || self.get(self.rest[index], "/overview"),
-        );
+        wait(&format!("JobManager {index}"), START_LIMIT, || {
+            self.get(self.rest[index], "/overview")
+        });
     }
 
     /// `GET path` from the REST API on this port, as JSON.
@@ -388,7 +389,7 @@ impl Cluster {
     pub(crate) fn worker(&mut self) {
         let before = self.registered().unwrap_or(0);
         self.start_worker();
-        wait("the TaskManager", Duration::from_secs(90), || {
+        wait("the TaskManager", START_LIMIT, || {
             (self.registered()? > before).then_some(())
         });
     }
